@@ -247,6 +247,26 @@ final class ByteReader {
         position = place;
     }
 
+    /** Returns an action that moves back to the present position, also after a part was refused. */
+    Runnable mark() {
+        int markedPosition = position;
+        int markedEnd = end;
+        boolean markedIsLimit = endIsLimit;
+        int markedItems = items;
+        return () -> {
+            position = markedPosition;
+            end = markedEnd;
+            endIsLimit = markedIsLimit;
+            items = markedItems;
+        };
+    }
+
+    /** Returns the next byte, and stays before it. */
+    int peek() {
+        require(1);
+        return bytes[position] & 0xFF;
+    }
+
     /** Skips a number of bytes. */
     void skip(int length) {
         require(length);

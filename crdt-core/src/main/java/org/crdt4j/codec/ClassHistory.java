@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Only append to a history: add a line for each change, in the order in which the changes were released, and do not edit earlier lines.
  * The order of the components in the source code does not matter.
  *
+ * <p>The history also applies where the record is read from or written to a document. There a component keeps the field with its first name,
+ * and paths, plain values and change reports use that name.
+ *
  * <p>For a plain class, only {@link #renamed} is possible. Its fields have names like {@code Customer.city}, with the simple name of the
  * declaring class, so renaming a superclass is a change too.
  *
@@ -55,27 +58,37 @@ public final class ClassHistory {
     /**
      * One position in the stored form.
      *
-     * @param first the original name of the component
-     * @param name its current or last name
+     * @param names the names that the component has had, in order
      * @param fate its status
      * @param isAdded whether it is missing in older values
      * @param absent its value in these
      * @param standIn the value that other replicas read if the component was removed
      */
     record Part(
-            String first,
-            String name,
+            List<String> names,
             Fate fate,
             boolean isAdded,
             @Nullable Object absent,
             @Nullable Object standIn) {
 
+        /** Returns the original name. */
+        String first() {
+            return names.get(0);
+        }
+
+        /** Returns the current or last name. */
+        String name() {
+            return names.get(names.size() - 1);
+        }
+
         Part named(String newName) {
-            return new Part(first, newName, fate, isAdded, absent, standIn);
+            List<String> longer = new ArrayList<>(names);
+            longer.add(newName);
+            return new Part(List.copyOf(longer), fate, isAdded, absent, standIn);
         }
 
         Part gone(Fate newFate, @Nullable Object newStandIn) {
-            return new Part(first, name, newFate, isAdded, absent, newStandIn);
+            return new Part(names, newFate, isAdded, absent, newStandIn);
         }
     }
 
@@ -90,7 +103,7 @@ public final class ClassHistory {
             throw new IllegalArgumentException("a name is repeated in " + Arrays.toString(components));
         }
         return new ClassHistory(Arrays.stream(components)
-                .map(name -> new Part(name, name, Fate.PRESENT, false, null, null))
+                .map(name -> new Part(List.of(name), Fate.PRESENT, false, null, null))
                 .toList());
     }
 
@@ -104,7 +117,7 @@ public final class ClassHistory {
     public ClassHistory added(String name, @Nullable Object whereAbsent) {
         checkFree(name);
         List<Part> longer = new ArrayList<>(parts);
-        longer.add(new Part(name, name, Fate.PRESENT, true, whereAbsent, null));
+        longer.add(new Part(List.of(name), Fate.PRESENT, true, whereAbsent, null));
         return new ClassHistory(longer);
     }
 

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.error.CorruptDataException;
@@ -168,6 +169,12 @@ public final class Codec {
                 .sorted(Comparator.comparingInt(KnownClass::id))
                 .flatMap(known -> known.layout().stream())
                 .toList();
+    }
+
+    /** {@return the histories of the registered classes, for documents} */
+    @InternalApi
+    public DeclaredChanges declaredChanges() {
+        return classes.declaredChanges();
     }
 
     /**

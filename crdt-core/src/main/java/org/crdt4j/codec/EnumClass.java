@@ -77,7 +77,7 @@ record EnumClass(
                             + " the constant for as long as there is such data");
         }
         if (unknown == null) {
-            throw unknown(name);
+            throw in.ofLaterVersion(unknown(name));
         }
         in.doubt(() -> unknown(name));
         return unknown;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of an enum since it was first stored. Constants are stored by name, so adding and reordering them needs no entry here.
- * Immutable.
+ * The history also applies to the fields of documents. Immutable.
  */
 public final class EnumHistory {
 

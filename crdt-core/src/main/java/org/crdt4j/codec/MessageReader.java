@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import java.util.function.Supplier;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.WireInput;
@@ -152,6 +153,11 @@ final class MessageReader implements WireInput {
     @Override
     public Object readKey() {
         return values().readWhole(true, true);
+    }
+
+    @Override
+    public <T> T keepingUnknownValues(Supplier<T> part) {
+        return values().keepingUnknown(part);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.crdt4j.codec.Remainders.Remainder;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.jspecify.annotations.Nullable;
 
 /** A record, stored component by component, and created with its constructor and the checks in it. */
@@ -124,7 +125,7 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
         ValueReader.Doubt outer = in.doubt();
         for (int place = 0; place < Math.max(size, places.size()); place++) {
             if (place >= size) {
-                places.get(place).fill(components);
+                places.get(place).fill(components, places.get(place).absent());
                 continue;
             }
             int start = bytes.position();
@@ -143,6 +144,37 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
             in.keep(value, new Remainder(unknown, unknownItems), this);
         }
         return value;
+    }
+
+    /** Returns whether all unknown parts follow those of this version. */
+    boolean hasOnlyLaterParts(Remainder remainder) {
+        return Arrays.stream(remainder.parts()).limit(places.size()).allMatch(Objects::isNull);
+    }
+
+    /** Returns a copy of a changed record that keeps the unknown parts of the earlier one, except in the components that were changed. */
+    Object withUnknownParts(Object earlier, Object changed, Remainders remainders, DeclaredChanges nested) {
+        Remainder remainder = remainders.of(earlier);
+        if (remainder == null || remainders.of(changed) != null) {
+            return changed;
+        }
+        byte[][] parts = Objects.requireNonNull(remainder.parts()).clone();
+        @Nullable Object[] components = new Object[constructor.getParameterCount()];
+        for (int index = 0; index < places.size(); index++) {
+            RecordPlace place = places.get(index);
+            Object old = place.valueOf(earlier);
+            Object now = place.valueOf(changed);
+            if (index < parts.length && !Objects.deepEquals(old, now)) {
+                parts[index] = null;
+                now = old == null || now == null ? now : nested.withUnknownParts(old, now);
+            }
+            place.fill(components, now);
+        }
+        Object copy = construct(components);
+        if (!copy.equals(changed)) {
+            return changed; // the constructor changes its arguments
+        }
+        remainders.keep(copy, new Remainder(parts, remainder.items()));
+        return copy;
     }
 
     private void checkSize(int size) {

@@ -101,10 +101,10 @@ final class RecordPlace {
         }
     }
 
-    /** Stores the default among the constructor arguments. */
-    void fill(@Nullable Object[] components) {
+    /** Stores a value among the constructor arguments. */
+    void fill(@Nullable Object[] components, @Nullable Object value) {
         if (index >= 0) {
-            components[index] = part.absent();
+            components[index] = value;
         }
     }
 

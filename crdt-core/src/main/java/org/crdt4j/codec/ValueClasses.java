@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import java.lang.System.Logger.Level;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Collection;
@@ -10,12 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.WireInput;
 import org.jspecify.annotations.Nullable;
 
 /** The classes whose values can be written, with their formats. Thread-safe. */
 final class ValueClasses {
+
+    private static final System.Logger LOG = System.getLogger(Codec.class.getName());
+    private static final int MAX_LOGGED = 100;
 
     private static final Map<Class<?>, Integer> PLATFORM_TAGS = new HashMap<>();
 
@@ -28,6 +34,10 @@ final class ValueClasses {
     private final List<OwnClass> own;
     private final ValueFormat<?>[] formats = new ValueFormat<?>[Tag.SHORT_TEXT];
     private final Remainders remainders = new Remainders();
+    private final DeclaredChanges declaredChanges = new RegisteredChanges(byClass, remainders);
+
+    /* the reasons for unknown values that have been logged */
+    private final Map<String, String> reasons = new ConcurrentHashMap<>();
 
     ValueClasses(Collection<KnownClass> registered) {
         for (KnownClass known : registered) {
@@ -75,6 +85,22 @@ final class ValueClasses {
     /** Returns the stored parts of records that have no component here. */
     Remainders remainders() {
         return remainders;
+    }
+
+    DeclaredChanges declaredChanges() {
+        return declaredChanges;
+    }
+
+    /** Logs once why a value in a document cannot be read. Returns an equal text that all values with this reason share. */
+    String noteUnknown(String reason) {
+        String known = reasons.get(reason);
+        if (known == null && reasons.size() < MAX_LOGGED && reasons.putIfAbsent(reason, reason) == null) {
+            LOG.log(
+                    Level.WARNING,
+                    "A document holds a value that this replica keeps and passes on, but cannot read: {0}",
+                    reason);
+        }
+        return known == null ? reason : known;
     }
 
     /** Returns the tag of a value other than a string. */
@@ -163,10 +189,10 @@ final class ValueClasses {
     }
 
     /** Returns the class with an id; refuses an id that is not registered. */
-    KnownClass known(long id, String kind) {
+    KnownClass known(long id, String kind, ValueReader in) {
         KnownClass known = id > Integer.MAX_VALUE ? null : byId.get((int) id);
         if (known == null) {
-            throw Refusals.unregistered(kind, id, registered());
+            throw in.ofLaterVersion(Refusals.unregistered(kind, id, registered()));
         }
         return known;
     }
@@ -185,7 +211,7 @@ final class ValueClasses {
                 throw WireInput.corrupt("a value with the unknown tag " + tag);
             }
             in.bytes().skip(in.bytes().readLength());
-            throw Refusals.unknownTag(tag);
+            throw in.ofLaterVersion(Refusals.unknownTag(tag));
         }
     }
 
@@ -210,7 +236,7 @@ final class ValueClasses {
 
         @Override
         public Object read(ValueReader in) {
-            KnownClass known = known(in.bytes().readCount(), Tag.kindOf(tag));
+            KnownClass known = known(in.bytes().readCount(), Tag.kindOf(tag), in);
             if (known.tag() != tag) {
                 throw Refusals.ofAnotherKind(Tag.kindOf(tag), known);
             }

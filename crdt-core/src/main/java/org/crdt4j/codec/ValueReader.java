@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import java.util.Arrays;
 import java.util.function.Supplier;
 import org.crdt4j.codec.Remainders.Remainder;
+import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
@@ -18,6 +20,13 @@ final class ValueReader {
     private boolean exact;
     private Doubt doubt = Doubt.NONE;
     private @Nullable Supplier<IncompatibleTypeException> lost;
+
+    /* whether a whole value of a later version becomes an UnknownValue, and whether an element of the current one does */
+    private boolean keepsUnknown;
+    private boolean keepsUnknownElements;
+
+    /* the last refusal that a later version of the application explains, unlike a conflict of classes */
+    private @Nullable IncompatibleTypeException ofLaterVersion;
 
     /** Whether all parts of the value read so far are known here. */
     enum Doubt {
@@ -59,7 +68,7 @@ final class ValueReader {
     /** Records that something was read as a substitute and must not be lost: a record has to keep its bytes. */
     void doubt(Supplier<IncompatibleTypeException> otherwise) {
         if (exact) {
-            throw otherwise.get();
+            throw ofLaterVersion(otherwise.get());
         }
         doubt = Doubt.LOST;
         lost = otherwise;
@@ -73,15 +82,33 @@ final class ValueReader {
     }
 
     /** Keeps the stored parts of a record that have no component here. */
-    void keep(Object instance, Remainder remainder, KnownClass type) {
+    void keep(Object instance, Remainder remainder, RecordClass type) {
         if (exact) {
-            throw Refusals.changed(
+            IncompatibleTypeException refusal = Refusals.changed(
                     type,
                     "has components that are not known here. As a key, an element or a value that is compared it"
                             + " cannot do without them: update this node");
+            throw type.hasOnlyLaterParts(remainder) ? ofLaterVersion(refusal) : refusal;
         }
         classes.remainders().keep(instance, remainder);
         replaced();
+    }
+
+    /** Marks a refusal as one of a class, a constant or a component that a later version may have added, and returns it. */
+    IncompatibleTypeException ofLaterVersion(IncompatibleTypeException refusal) {
+        ofLaterVersion = refusal;
+        return refusal;
+    }
+
+    /** Reads a part of a message in which the values of later versions are kept as bytes. */
+    <T> T keepingUnknown(Supplier<T> part) {
+        boolean outer = keepsUnknown;
+        keepsUnknown = true;
+        try {
+            return part.get();
+        } finally {
+            keepsUnknown = outer;
+        }
     }
 
     /** Reads a whole value. If it has to be exact, it is refused if any part is unknown here. */
@@ -90,17 +117,54 @@ final class ValueReader {
         exact = asExact;
         Object value = bytes.exceedsValue() ? bytes.limited(this::readRequired) : readRequired();
         key = false;
-        if (doubt != Doubt.NONE) {
-            if (doubt == Doubt.LOST && lost != null) {
-                throw lost.get();
-            }
-            doubt = Doubt.NONE;
-        }
+        checkNothingLost();
         return value;
     }
 
+    private void checkNothingLost() {
+        if (doubt == Doubt.LOST && lost != null) {
+            throw ofLaterVersion(lost.get());
+        }
+        doubt = Doubt.NONE;
+    }
+
     private Object readRequired() {
-        return read(bytes.read());
+        if (!keepsUnknown || Text.isText(bytes.peek())) {
+            return read(bytes.read());
+        }
+        keepsUnknownElements = bytes.peek() == Tag.LIST || bytes.peek() == Tag.SET;
+        Object value = readOrKeep();
+        keepsUnknownElements = false;
+        return value;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an equal refusal would not be the marked one
+    private Object readOrKeep() {
+        Runnable back = bytes.mark();
+        int outerDepth = depth;
+        boolean outerKey = key;
+        boolean outerExact = exact;
+        try {
+            Object value = read(bytes.read());
+            checkNothingLost();
+            return value;
+        } catch (IncompatibleTypeException refusal) {
+            if (refusal != ofLaterVersion) {
+                throw refusal;
+            }
+            back.run();
+            depth = outerDepth;
+            key = outerKey;
+            exact = outerExact;
+            doubt = Doubt.NONE;
+            int start = bytes.position();
+            int items = bytes.items();
+            SkippedValue.pass(bytes, depth);
+            return new UnknownValue(
+                    Arrays.copyOfRange(bytes.bytes(), start, bytes.position()),
+                    bytes.items() - items,
+                    classes.noteUnknown(String.valueOf(refusal.getMessage())));
+        }
     }
 
     private Object read(int tag) {
@@ -119,15 +183,15 @@ final class ValueReader {
     /** Reads a part of a value, which may be null. */
     @Nullable
     Object readPart() {
-        int tag = bytes.read();
-        if (tag == Tag.NULL) {
+        if (bytes.peek() == Tag.NULL) {
+            bytes.skip(1);
             return null;
         }
         if (++depth > bytes.limits().maxDepth()) {
             throw new LimitExceededException("a value that is nested deeper than maxDepth = "
                     + bytes.limits().maxDepth());
         }
-        Object part = read(tag);
+        Object part = keepsUnknownElements && depth == 1 ? readOrKeep() : read(bytes.read());
         depth--;
         return part;
     }
@@ -185,6 +249,6 @@ final class ValueReader {
 
     /** Returns the class with an id; refuses an id that is not registered. */
     Class<?> classOf(long id) {
-        return classes.known(id, "class").type();
+        return classes.known(id, "class", this).type();
     }
 }

@@ -2,6 +2,7 @@
 package org.crdt4j.codec;
 
 import org.crdt4j.codec.Remainders.Remainder;
+import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.LimitExceededException;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,11 @@ final class ValueWriter {
     private <V> void write(V value) {
         if (value instanceof String text) {
             Text.write(text, bytes);
+            return;
+        }
+        if (value instanceof UnknownValue unknown) {
+            bytes.charge(unknown.items());
+            bytes.write(unknown.bytes());
             return;
         }
         int tag = classes.tagOf(value);

@@ -72,6 +72,12 @@ public interface ReplicaContext extends EventSource {
      */
     default void admit(Object value) {}
 
+    /** Returns what the replica's codec declares about the classes of the application. */
+    @InternalApi
+    default DeclaredChanges declaredChanges() {
+        return DeclaredChanges.NONE;
+    }
+
     /** Records that the application gives the writes of this object their times, so that later ones may be older than a removal. */
     @InternalApi
     default void noteOwnTime() {}

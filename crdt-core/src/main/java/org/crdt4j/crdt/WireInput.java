@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -116,6 +117,15 @@ public interface WireInput {
      */
     @InternalApi
     default void noteRemoval(ReplicaId origin, long event) {}
+
+    /**
+     * Reads a part of the message in which a value of a later version of the application becomes an {@link UnknownValue}. A reader that has to
+     * check all values refuses such a value here too.
+     */
+    @InternalApi
+    default <T> T keepingUnknownValues(Supplier<T> part) {
+        return part.get();
+    }
 
     /**
      * Creates the exception that refuses the message.

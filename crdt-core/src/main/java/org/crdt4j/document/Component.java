@@ -8,13 +8,15 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.jspecify.annotations.Nullable;
 
 /** A component of a record as a field of a document: its kind, its default, and the checks that its class fits them. */
@@ -36,12 +38,25 @@ final class Component {
     private final boolean optional;
     private final FieldForm field;
     private final @Nullable Object orElse;
+    private final RecordHistory.Entry history;
+    private final DeclaredChanges changes;
+
+    /* the default of the history, if it applies and differs from orElse */
+    private final @Nullable Object whereAbsent;
 
     /* a map or a list that is a register only because no kind was declared */
     private final boolean isUndeclaredCollection;
 
     /** Creates a component. What a policy gives, a kind or the kind of a map, takes precedence over the annotations. */
-    Component(RecordComponent component, @Nullable Enum<?> given, @Nullable Object orElse, @Nullable Policy<?> nested) {
+    Component(
+            RecordComponent component,
+            @Nullable Enum<?> given,
+            @Nullable Object orElse,
+            @Nullable Policy<?> nested,
+            RecordHistory.Entry history,
+            DeclaredChanges changes) {
+        this.history = history;
+        this.changes = changes;
         name = component.getName();
         accessor = component.getAccessor();
         Class<?> type = component.getType();
@@ -61,6 +76,30 @@ final class Component {
         }
         kind = field.kind();
         this.orElse = orElse(component, orElse);
+        boolean hasOwnDefault = orElse != null || annotation(component, OrElse.class) != null;
+        whereAbsent = hasOwnDefault ? null : usable(history.whereAbsent());
+    }
+
+    /* If a counter, a list or a text started with content, two replicas could both write that content, and it would be there twice. */
+    private @Nullable Object usable(@Nullable Object declared) {
+        if (declared == null || declared.equals(orElse)) {
+            return null;
+        }
+        if (kind == Kind.FLAG || canInitialize(declared)) {
+            return declared;
+        }
+        if (LOGGED.get(accessor.getDeclaringClass()).add("default of " + name)) {
+            LOG.log(
+                    Level.WARNING,
+                    accessor.getDeclaringClass().getName() + "." + name
+                            + " starts empty in a document, and not with the default " + declared
+                            + " of its ClassHistory: only registers, flags and records of registers have a default there");
+        }
+        return null;
+    }
+
+    String name() {
+        return name;
     }
 
     private static <A extends Annotation> @Nullable A annotation(RecordComponent component, Class<A> type) {
@@ -87,12 +126,12 @@ final class Component {
         return byKey.value();
     }
 
-    private static Kind singleKindOf(Class<?> type) {
+    static Kind singleKindOf(Class<?> type) {
         return type.isRecord() ? Kind.DOCUMENT : Kind.REGISTER;
     }
 
-    private static FieldForm formOf(RecordComponent component, Kind kind, Type content, @Nullable Policy<?> nested) {
-        ValueForm form = ValueForm.of(content);
+    private FieldForm formOf(RecordComponent component, Kind kind, Type content, @Nullable Policy<?> nested) {
+        ValueForm form = ValueForm.of(content, changes);
         Class<?> type = form.type();
         switch (kind) {
             case SET, MULTI_VALUE, LIST, MOVABLE_LIST -> {
@@ -114,9 +153,9 @@ final class Component {
         return new FieldForm(kind, form, nested, null);
     }
 
-    private static FieldForm mapOf(RecordComponent component, MapKind kind, Type map, @Nullable Policy<?> nested) {
+    private FieldForm mapOf(RecordComponent component, MapKind kind, Type map, @Nullable Policy<?> nested) {
         check(component, kind, ValueForm.rawClass(map) == Map.class, "a Map");
-        KeyForm keys = new KeyForm(ValueForm.of(ValueForm.argument(map, 0)));
+        KeyForm keys = new KeyForm(ValueForm.of(ValueForm.argument(map, 0), changes));
         check(component, kind, keys.isSupported(), KeyForm.SUPPORTED);
         Type value = ValueForm.argument(map, 1);
         Class<?> type = ValueForm.rawClass(value);
@@ -131,7 +170,7 @@ final class Component {
             values = formOf(component, type == Set.class ? Kind.SET : singleKindOf(type), value, nested);
         }
         return new FieldForm(
-                Kind.DOCUMENT, ValueForm.of(map), null, new MapForm(keys, values, kind == MapKind.QUANTITIES));
+                Kind.DOCUMENT, ValueForm.of(map, changes), null, new MapForm(keys, values, kind == MapKind.QUANTITIES));
     }
 
     private static boolean isCountable(Class<?> type) {
@@ -180,18 +219,67 @@ final class Component {
         return isZero ? field.form().zero() : null;
     }
 
+    /** Returns the value of this component, which may be {@link Refused}. */
     @Nullable
-    Object read(@Nullable Document document, int depth) {
-        Optional<Object> found = document == null ? Optional.empty() : field.read(document, List.of(name), depth);
+    Object read(List<Document> documents, boolean usesLatestNames, int depth) {
+        Optional<Object> found = field.read(documents, namesIn(documents, usesLatestNames, depth), depth);
         if (found.isPresent()) {
-            return optional ? found : found.get();
+            Object value = found.get();
+            if (kind == Kind.REGISTER && field.isNull(value)) {
+                return accessor.getReturnType().isPrimitive() || optional ? orElse : null;
+            }
+            return optional && !(value instanceof Refused) ? found : value;
         }
-        return kind == Kind.DOCUMENT && field.entries() == null && !optional
-                ? field.nested().read(null, depth + 1)
-                : orElse;
+        if (whereAbsent != null) {
+            return whereAbsent;
+        }
+        return isRecord() && !optional ? field.nested().absent(depth + 1) : orElse;
     }
 
-    private @Nullable Object get(Object record) {
+    private boolean isRecord() {
+        return kind == Kind.DOCUMENT && field.form().type().isRecord();
+    }
+
+    /** Returns whether this component is null or zero only because it has neither a field nor a declared default. */
+    boolean lacksValue(List<Document> documents, boolean usesLatestNames) {
+        return kind == Kind.REGISTER
+                && whereAbsent == null
+                && (orElse == null || orElse.equals(field.form().zero()))
+                && field.read(documents, namesIn(documents, usesLatestNames, 1), 1)
+                        .isEmpty();
+    }
+
+    private List<String> namesIn(List<Document> documents, boolean usesLatestNames, int depth) {
+        List<String> names = usesLatestNames ? history.latestNames() : history.names();
+        boolean usesFieldOfRemoved = history.replacesRemoved()
+                && documents.stream()
+                        .noneMatch(document -> document.kindsOf(names.get(0)).contains(kind))
+                && documents.stream().anyMatch(document -> fitsFieldOfRemoved(document, depth));
+        return usesFieldOfRemoved ? List.of(name) : names;
+    }
+
+    /* Releases up to 0.3.0 used one field for a removed component and the added one with its name. Only its class tells whose it is. */
+    private boolean fitsFieldOfRemoved(Document document, int depth) {
+        boolean isStandIn = document.field(new Field(name, Kind.REGISTER))
+                .filter(register -> SplitField.timeOf(register).equals(Place.INITIAL_TIME))
+                .isPresent();
+        try {
+            return !(isStandIn && kind == Kind.REGISTER)
+                    && field.read(List.of(document), List.of(name), depth)
+                            .filter(value -> !(value instanceof Refused) && !isEmpty(value))
+                            .isPresent();
+        } catch (IncompatibleTypeException | ArithmeticException ofAnotherClass) {
+            return false;
+        }
+    }
+
+    static boolean isEmpty(Object value) {
+        return (value instanceof Collection<?> elements && elements.isEmpty())
+                || (value instanceof Map<?, ?> entries && entries.isEmpty());
+    }
+
+    @Nullable
+    Object get(Object record) {
         try {
             return accessor.invoke(record);
         } catch (InvocationTargetException thrown) {
@@ -201,22 +289,78 @@ final class Component {
         }
     }
 
-    void compare(Document root, List<String> at, Object recordBefore, Object recordAfter, List<Runnable> edits) {
-        Object before = get(recordBefore);
-        Object after = get(recordAfter);
-        Place place = root.at(Stream.concat(at.stream(), Stream.of(name)).toArray(String[]::new));
+    /** Adds the edits that change this component of a record, which is stored under one of some paths. */
+    void compare(
+            Document root,
+            List<List<String>> paths,
+            boolean usesLatestNames,
+            @Nullable Object before,
+            @Nullable Object after,
+            List<Runnable> edits) {
+        List<String> names = usesLatestNames ? history.latestNames() : history.names();
+        if (history.replacesRemoved() && kind != Kind.REGISTER) {
+            names = namesIn(
+                    Place.documentsAt(root, paths),
+                    usesLatestNames,
+                    paths.get(0).size() + 1);
+        }
+        List<Place> places = Place.all(root, paths, names);
         if (after == null && (kind != Kind.REGISTER || orElse != null)) {
             throw new IllegalArgumentException(
-                    place + " is null: it has a default other than null; make it Optional if it may be absent");
+                    Place.all(root, paths, List.of(name)).get(0) + " is null, " + adviceOnNull());
         }
         if (isUndeclaredCollection && LOGGED.get(accessor.getDeclaringClass()).add(name)) {
             LOG.log(Level.WARNING, adviceOnKind());
         }
-        field.compare(place, content(before), content(after), edits);
+        if (Objects.deepEquals(before, after)) {
+            return;
+        }
+        if (kind == Kind.REGISTER && content(after) == null && (whereAbsent != null || history.replacesRemoved())) {
+            edits.add(() -> places.get(0).assign(FieldForm.NULL));
+            return;
+        }
+        if (whereAbsent != null && kind != Kind.REGISTER && places.stream().noneMatch(place -> place.has(kind))) {
+            edits.add(() -> places.get(0).touch(kind));
+            field.initialize(places.get(0), whereAbsent, edits);
+        }
+        field.compare(places, content(before), content(after), edits);
+    }
+
+    /** Returns whether {@link #initialize} writes all of a value. */
+    boolean canInitialize(@Nullable Object value) {
+        if (value == null || Objects.equals(value, orElse)) {
+            return orElse == null ? kind == Kind.REGISTER : value != null;
+        }
+        return kind == Kind.REGISTER
+                || (isRecord() && !optional && field.nested().canInitialize(value));
+    }
+
+    /** Adds the edits that write the initial value of this component in a nested record. */
+    void initialize(Place record, @Nullable Object value, List<Runnable> edits) {
+        Object content = content(value);
+        if (content != null) {
+            field.initialize(record.at(history.names().get(0)), content, edits);
+        }
+    }
+
+    private String adviceOnNull() {
+        if (optional) {
+            return "but it is an Optional: write Optional.empty()";
+        }
+        if (isRecord()) {
+            return "but a nested record is always present: declare it as Optional<"
+                    + field.form().type().getSimpleName() + "> if it may be absent";
+        }
+        if (kind != Kind.REGISTER || (orElse != null && isEmpty(orElse))) {
+            return "but an absent field is read as " + ("".equals(orElse) ? "the empty text" : orElse)
+                    + ": write that instead";
+        }
+        return "but an absent field is read as its declared default '" + orElse
+                + "': remove the default, or declare the component as Optional, if it may be absent";
     }
 
     private @Nullable Object content(@Nullable Object value) {
-        return optional && value != null ? ((Optional<?>) value).orElse(null) : value;
+        return optional && value instanceof Optional<?> present ? present.orElse(null) : value;
     }
 
     private String adviceOnKind() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -35,7 +36,8 @@ import org.crdt4j.map.NestingMap;
  * state of a flag) does not protect the field against a concurrent removal. A clear removes every field that its author had seen.
  *
  * <p>Access single fields by path, with {@link #at}, or all fields as a Java record, with {@link #read(Class)} and {@link #write(Record)}.
- * Fields without a component in the record, such as those of a newer version, are kept, joined and passed on. A message that contains a
+ * Fields without a component in the record, such as those of a newer version, are kept, joined and passed on, even if their values
+ * have a class that is {@linkplain org.crdt4j.crdt.UnknownValue unknown here}. A message that contains a
  * field of a kind that this version does not know is refused with an {@link org.crdt4j.error.IncompatibleTypeException}.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Joining a delta of one field takes O(depth) plus the cost of the
@@ -109,7 +111,12 @@ public final class Document
      * @throws IllegalStateException if the constructor of the record refuses the values
      */
     public <R extends Record> R read(Policy<R> policy) {
-        return policy.read(this, 1);
+        return bound(policy).read(this, 1);
+    }
+
+    /* returns a policy that follows the histories of this replica's codec */
+    <R extends Record> Policy<R> bound(Policy<R> policy) {
+        return policy.under(replicaContext().declaredChanges());
     }
 
     /**
@@ -138,9 +145,19 @@ public final class Document
      * @throws ArithmeticException if a counter would overflow; then other components may have been written
      */
     public <R extends Record> Causal<DotMap<Field, KeyStore<FieldStore>>> write(Policy<R> policy, R record) {
-        return write(policy, read(policy), record);
+        return writeDifferences(policy, bound(policy).readOrRefusal(List.of(this), 1), record);
     }
 
+    /**
+     * Returns an action that writes the differences between this document and a record, to this document or to another one for a trial. The
+     * present content need not be acceptable to the record's constructor.
+     */
+    @InternalApi
+    public Consumer<Document> differencesTo(Record record) {
+        Policy<?> policy = Policy.ofRecord(record);
+        Object before = bound(policy).readOrRefusal(List.of(this), 1);
+        return document -> document.writeDifferences(policy, before, record);
+    }
     /**
      * Writes the differences between a record as it was read and a changed one, field by field. Keeps changes of other fields, counters and
      * elements that have arrived since.
@@ -169,7 +186,13 @@ public final class Document
      * @throws ArithmeticException like {@link #write(Policy, Record)}
      */
     public <R extends Record> Causal<DotMap<Field, KeyStore<FieldStore>>> write(Policy<R> policy, R before, R after) {
-        List<Runnable> edits = policy.edits(this, before, after);
+        return writeDifferences(policy, before, after);
+    }
+
+    private Causal<DotMap<Field, KeyStore<FieldStore>>> writeDifferences(
+            Policy<?> policy, Object before, Object after) {
+        List<Runnable> edits = new ArrayList<>();
+        bound(policy).compare(this, List.of(), before, after, edits);
         return inOneDelta(() -> edits.forEach(Runnable::run));
     }
 

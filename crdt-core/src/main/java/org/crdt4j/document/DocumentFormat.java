@@ -47,6 +47,10 @@ final class DocumentFormat implements WireFormat<DotMap<Field, KeyStore<FieldSto
 
     @Override
     public DotMap<Field, KeyStore<FieldStore>> read(WireInput in) {
+        return depth == 0 ? in.keepingUnknownValues(() -> readFields(in)) : readFields(in);
+    }
+
+    private DotMap<Field, KeyStore<FieldStore>> readFields(WireInput in) {
         checkDepth();
         boolean partial = in.readFlag();
         int size = in.readSize();

@@ -13,6 +13,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.counter.ResettableCounter;
+import org.crdt4j.crdt.UnknownValue;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
@@ -38,19 +40,57 @@ record FieldForm(
         @Nullable Policy<?> given,
         @Nullable MapForm entries) {
 
+    /** The content of a register whose component is null or empty, if an absent field would be read as another value. */
+    static final Object NULL = Optional.empty();
+
     Policy<?> nested() {
-        return given != null ? given : Policy.of(form.type().asSubclass(Record.class));
+        return (given != null ? given : Policy.of(form.type().asSubclass(Record.class))).under(form.changes());
     }
 
-    /** Returns the value of a field, empty if it is absent or an enum constant that this version does not have. */
-    Optional<Object> read(Document document, List<String> names, int depth) {
-        String name = names.get(names.size() - 1);
-        return document.readAt(names, kind, live -> valueOf(live, name, depth)).flatMap(value -> value);
+    /**
+     * Returns the value of the fields with some names in some documents. Usually there is one of each, see {@link SplitField}.
+     *
+     * @return the value, which may be {@link Refused}; empty if it is absent, or has a constant or a class that this version does not have
+     */
+    Optional<Object> read(List<Document> documents, List<String> names, int depth) {
+        List<Object> fields = new ArrayList<>(1);
+        for (Document document : documents) {
+            for (String name : names) {
+                document.field(new Field(name, kind)).ifPresent(fields::add);
+            }
+        }
+        return valueOfAll(fields, names.get(0), depth);
     }
 
-    private Optional<Object> valueOf(Object live, String name, int depth) {
+    /** Like {@link #read(List, List, int)}, for the fields at some places. */
+    Optional<Object> read(List<Place> places) {
+        List<Object> fields = new ArrayList<>(1);
+        places.forEach(place -> place.live(kind).ifPresent(fields::add));
+        return valueOfAll(
+                fields, places.get(0).toString(), places.get(0).names().size());
+    }
+
+    private Optional<Object> valueOfAll(List<Object> fields, String name, int depth) {
+        if (fields.isEmpty()) {
+            return Optional.empty();
+        }
+        if (kind != Kind.DOCUMENT) {
+            return fields.size() == 1 ? valueOf(fields.get(0), name) : new SplitField(this).read(fields, name);
+        }
+        List<Document> documents = fields.stream().map(Document.class::cast).toList();
+        return Optional.of(
+                entries != null
+                        ? entries.read(documents, name, depth + 1)
+                        : nested().readOrRefusal(documents, depth + 1));
+    }
+
+    /** Returns the value of a live field that is not a document. */
+    Optional<Object> valueOf(Object live, String name) {
         return switch (kind) {
-            case REGISTER -> ((LastWriterWinsRegister<?>) live).value().flatMap(value -> form.shownInPart(value, name));
+            case REGISTER ->
+                ((LastWriterWinsRegister<?>) live)
+                        .value()
+                        .flatMap(value -> isNull(value) ? Optional.of(NULL) : form.shownInPart(value, name));
             case MULTI_VALUE -> Optional.of(form.shownOf(((MultiValueRegister<?>) live).value(), name));
             case COUNTER -> Optional.of(form.exact(((ResettableCounter) live).bigValue()));
             case SET -> Optional.of(form.shownOf(((AddWinsSet<?>) live).elements(), name));
@@ -59,12 +99,21 @@ record FieldForm(
             case TEXT -> Optional.of(((Text) live).value());
             case RICH_TEXT -> Optional.of(((RichText) live).text());
             case FLAG -> Optional.of(((EnableWinsFlag) live).isEnabled());
-            case DOCUMENT ->
-                Optional.of(
-                        entries != null
-                                ? entries.read((Document) live, name, depth + 1)
-                                : nested().read((Document) live, depth + 1));
+            case DOCUMENT -> throw new IllegalStateException("a document is read with all its fields");
         };
+    }
+
+    boolean isNull(Object stored) {
+        return stored.equals(NULL) && !form.type().isInstance(NULL);
+    }
+
+    /** Like {@link #compare(Place, Object, Object, List)}, for a value that can be in several places; the first has its first name. */
+    void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+        if (places.size() == 1) {
+            compare(places.get(0), before, after, edits);
+        } else if (!Objects.deepEquals(before, after)) {
+            new SplitField(this).compare(places, before, after, edits);
+        }
     }
 
     /**
@@ -93,7 +142,7 @@ record FieldForm(
                 edits.add(list(place, before == null ? List.of() : (List<?>) before, (List<?>) after));
             case TEXT, RICH_TEXT -> edits.add(text(place, before == null ? "" : (String) before, (String) after));
             case FLAG -> edits.add(Boolean.TRUE.equals(after) ? place::enable : place::disable);
-            case DOCUMENT -> document(place, before, after, edits);
+            case DOCUMENT -> document(List.of(place), before, after, edits);
         }
     }
 
@@ -105,10 +154,16 @@ record FieldForm(
 
     private Runnable register(Place place, Object after) {
         ValueForm element = form.element();
+        Object present = element == null && form.entry().isEmpty() ? null : place.storedValue();
+        if (present instanceof UnknownValue unknown) {
+            throw new IncompatibleTypeException("the field " + place
+                    + " cannot be changed here without losing its entries, as it holds " + unknown.reason());
+        }
         Object stored;
-        if (element != null && element.hasConstants() && place.value().orElse(null) instanceof Collection<?> present) {
-            List<Object> items = new StoredList(present, element, place.toString())
-                    .replacedBy(new ArrayList<>((Collection<?>) after));
+        if (element != null && present instanceof Collection<?> elements && element.fitsAll(elements)) {
+            StoredList list = new StoredList(elements, element, place.toString());
+            List<?> changed = new ArrayList<>((Collection<?>) after);
+            List<Object> items = list.replacedBy(after instanceof Set ? changed : list.withUnknownParts(changed));
             stored = after instanceof Set
                     ? Collections.unmodifiableSet(new LinkedHashSet<>(items))
                     : Collections.unmodifiableList(items);
@@ -152,7 +207,7 @@ record FieldForm(
         StoredList present = new StoredList(
                 List.copyOf(kind == Kind.LIST ? place.list() : place.movableList()), form, place.toString());
         List<Object> old = present.storedFormOf(before);
-        List<Object> now = present.storedFormOf(after);
+        List<Object> now = present.storedFormOf(present.withUnknownParts(after));
         Set<Object> known = new HashSet<>(old);
         now.stream().filter(item -> !known.contains(item)).forEach(place.document()::admit);
         return kind == Kind.LIST
@@ -166,15 +221,27 @@ record FieldForm(
                 : () -> place.updateRichText(rich -> rich.edit(before, after));
     }
 
-    private void document(Place place, @Nullable Object before, Object after, List<Runnable> edits) {
+    void document(List<Place> places, @Nullable Object before, Object after, List<Runnable> edits) {
+        Place place = places.get(0);
         if (before == null) {
             edits.add(() -> place.touch(Kind.DOCUMENT));
         }
         if (entries != null) {
-            entries.compare(place, before == null ? Map.of() : (Map<?, ?>) before, (Map<?, ?>) after, edits);
+            Map<?, ?> old = (Map<?, ?>) Refused.contentOf(before);
+            entries.compare(places, old == null ? Map.of() : old, (Map<?, ?>) after, edits);
             return;
         }
-        Object old = before != null ? before : nested().read(null, place.names().size() + 1);
-        nested().compare(place.document(), place.names(), old, after, edits);
+        Object old = before != null ? before : nested().absent(place.names().size() + 1);
+        nested().compareAll(place.document(), Place.pathsOf(places), old, after, edits);
+    }
+
+    /** Adds the edits that write the initial value of a register, or those of a record's registers. Any other write of them wins. */
+    void initialize(Place place, Object value, List<Runnable> edits) {
+        if (kind == Kind.REGISTER) {
+            Object stored = form.stored(value);
+            edits.add(() -> place.assignInitial(stored));
+        } else if (kind == Kind.DOCUMENT && entries == null) {
+            nested().initialize(place, value, edits);
+        }
     }
 }

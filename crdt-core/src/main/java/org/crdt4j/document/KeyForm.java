@@ -4,6 +4,7 @@ package org.crdt4j.document;
 import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -31,6 +32,12 @@ record KeyForm(ValueForm form) {
     String nameOf(@Nullable Object key) {
         String text = form.stored(key).toString();
         return text.isEmpty() || text.startsWith(ESCAPE) ? ESCAPE + text : text;
+    }
+
+    /** Returns the names of all fields that can hold the value of a key, beginning with the one that is written. */
+    List<String> namesOf(Object key) {
+        ConstantNames constants = form.constants();
+        return constants == null ? List.of(nameOf(key)) : constants.namesOf(key);
     }
 
     /** Returns the key of a field, empty if it is an enum constant that this version does not have. */

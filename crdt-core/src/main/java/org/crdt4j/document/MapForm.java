@@ -7,7 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,56 +20,65 @@ import org.jspecify.annotations.Nullable;
  */
 record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
 
-    /** Returns the entries in the order of their keys, which is the same at all replicas. */
-    Map<Object, Object> read(Document fields, String where, int depth) {
-        Map<Object, Object> entries = new TreeMap<>();
-        for (Field field : fields.keys()) {
-            if (field.kind() == values.kind()) {
-                values.read(fields, List.of(field.name()), depth)
-                        .filter(this::isShown)
-                        .ifPresent(value -> keys.keyOf(field.name(), where).ifPresent(key -> entries.put(key, value)));
+    /** Returns the entries in the order of their keys, which is the same at all replicas, or a {@link Refused} map. */
+    Object read(List<Document> documents, String where, int depth) {
+        Set<Object> present = new TreeSet<>();
+        for (Document document : documents) {
+            for (Field field : document.keys()) {
+                if (field.kind() == values.kind()) {
+                    keys.keyOf(field.name(), where).ifPresent(present::add);
+                }
             }
         }
-        return Collections.unmodifiableMap(new LinkedHashMap<>(entries));
+        Map<Object, Object> entries = new LinkedHashMap<>();
+        for (Object key : present) {
+            values.read(documents, keys.namesOf(key), depth)
+                    .filter(this::isShown)
+                    .ifPresent(value -> entries.put(key, value));
+        }
+        Refused refused = Refused.ifAny(entries.values(), entries);
+        return refused != null ? refused : Collections.unmodifiableMap(entries);
     }
 
     private boolean isShown(@Nullable Object value) {
         return value != null && (!isQuantities || FieldForm.big(value).signum() > 0);
     }
 
-    /** Adds the edits of the keys whose values differ. */
-    void compare(Place map, Map<?, ?> before, Map<?, ?> after, List<Runnable> edits) {
+    /** Adds the edits of the keys whose values differ. The map can be stored in several places, see {@link SplitField}. */
+    void compare(List<Place> map, Map<?, ?> before, Map<?, ?> after, List<Runnable> edits) {
         after.forEach((key, value) -> {
             if (key == null || value == null) {
-                throw new IllegalArgumentException(map + " has a null as a key or a value: leave it out");
+                throw new IllegalArgumentException(map.get(0) + " has a null as a key or a value: leave it out");
             }
             Object old = before.get(key);
             if (isShown(value) && !Objects.deepEquals(old, value)) {
-                put(map.at(keys.nameOf(key)), isShown(old) ? old : null, value, edits);
+                put(placesOf(map, key), isShown(old) ? old : null, value, edits);
             }
         });
         before.forEach((key, old) -> {
             if (isShown(old) && !isShown(after.get(key))) {
-                remove(map.at(keys.nameOf(key)), old, edits);
+                remove(placesOf(map, key), old, edits);
             }
         });
     }
 
-    private void put(Place entry, @Nullable Object before, Object after, List<Runnable> edits) {
-        if (isQuantities && entry.bigCount().signum() < 0) {
+    private List<Place> placesOf(List<Place> map, Object key) {
+        return Place.all(map.get(0).document(), Place.pathsOf(map), keys.namesOf(key));
+    }
+
+    private void put(List<Place> entry, @Nullable Object before, Object after, List<Runnable> edits) {
+        if (isQuantities && FieldForm.big(values.read(entry).orElse(null)).signum() < 0) {
             /* Concurrent decrements left a debt that the user has not seen. A removal cancels it once, however many replicas do that. */
-            edits.add(() -> entry.removeOnly(Kind.COUNTER));
+            entry.forEach(place -> edits.add(() -> place.removeOnly(Kind.COUNTER)));
         } else if (before == null && values.kind() == Kind.SET) {
-            edits.add(() -> entry.touch(Kind.SET)); // an empty set writes nothing else
+            edits.add(() -> entry.get(0).touch(Kind.SET)); // an empty set writes nothing else
         }
         values.compare(entry, before, after, edits);
     }
 
     /* a change that has arrived since the record was read is kept, as a concurrent one would be */
-    private void remove(Place entry, Object before, List<Runnable> edits) {
-        Object present = values.read(
-                        entry.document(), entry.names(), entry.names().size())
-                .orElse(null);
+    private void remove(List<Place> entry, Object before, List<Runnable> edits) {
+        Object present = values.read(entry).orElse(null);
         if (present == null) {
             return;
         }

@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -10,9 +11,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.Passage;
+import org.crdt4j.crdt.UnknownValue;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.register.LastWriterWinsRegister;
@@ -22,6 +26,7 @@ import org.crdt4j.sequence.RichText;
 import org.crdt4j.sequence.Sequence;
 import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A name at some place in a document. The method determines the kind of the field: assign creates a register, increment a counter, add a
@@ -31,6 +36,9 @@ import org.crdt4j.set.AddWinsSet;
  * A place is only an address: it holds no data, and values that were read do not change. Like its document, it is not thread-safe.
  */
 public final class Place {
+
+    /** The time of a value that only stands in until a real one is written. */
+    static final HybridTimestamp INITIAL_TIME = new HybridTimestamp(1);
 
     private final Document document;
     private final List<String> names;
@@ -56,6 +64,44 @@ public final class Place {
     public Place at(String... below) {
         return new Place(
                 document, Stream.concat(names.stream(), Stream.of(below)).toList());
+    }
+
+    /** Returns the places with each of some names below each of some paths. */
+    static List<Place> all(Document root, List<List<String>> parents, List<String> names) {
+        List<Place> places = new ArrayList<>(parents.size() * names.size());
+        for (List<String> parent : parents) {
+            for (String name : names) {
+                places.add(new Place(
+                        root, Stream.concat(parent.stream(), Stream.of(name)).toList()));
+            }
+        }
+        return places;
+    }
+
+    static List<List<String>> pathsOf(List<Place> places) {
+        return places.stream().map(Place::names).toList();
+    }
+
+    /** Returns the documents that exist at some paths. The empty path is that of the root. */
+    static List<Document> documentsAt(Document root, List<List<String>> paths) {
+        List<Document> documents = new ArrayList<>();
+        for (List<String> path : paths) {
+            if (path.isEmpty()) {
+                documents.add(root);
+            } else {
+                root.readAt(path, Kind.DOCUMENT, Document.class::cast).ifPresent(documents::add);
+            }
+        }
+        return documents;
+    }
+
+    /** Returns the live object of the field, for reading until the next change. */
+    Optional<Object> live(Kind kind) {
+        return document.<Object, Object>readAt(names, kind, live -> live);
+    }
+
+    boolean has(Kind kind) {
+        return live(kind).isPresent();
     }
 
     Document document() {
@@ -86,10 +132,22 @@ public final class Place {
      *
      * @param <V> the static type of the value
      * @return the value that was assigned last, empty if there is none
+     * @throws IncompatibleTypeException if the value is one that this version {@linkplain UnknownValue cannot read}
      */
+    @SuppressWarnings("unchecked") // the caller states the class
     public <V> Optional<V> value() {
-        return document.readAt(names, Kind.REGISTER, LastWriterWinsRegister<V>::value)
-                .flatMap(value -> value);
+        Object stored = storedValue();
+        if (stored instanceof UnknownValue unknown) {
+            throw new IncompatibleTypeException("the field " + this + " holds " + unknown.reason());
+        }
+        return Optional.ofNullable((V) stored);
+    }
+
+    @Nullable
+    Object storedValue() {
+        return document.readAt(names, Kind.REGISTER, LastWriterWinsRegister<Object>::value)
+                .flatMap(value -> value)
+                .orElse(null);
     }
 
     /**
@@ -300,6 +358,14 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> removeOnly(Kind kind) {
         return document.removeAt(names, EnumSet.of(kind));
+    }
+
+    /* assigns a value that loses to every concurrent assignment */
+    void assignInitial(Object value) {
+        document.updateAt(
+                names,
+                Kind.REGISTER,
+                (LastWriterWinsRegister<Object> register) -> register.assign(value, INITIAL_TIME));
     }
 
     /* creates the field if it is absent, and protects it against a concurrent removal */

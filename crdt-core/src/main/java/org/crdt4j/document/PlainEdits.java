@@ -13,6 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.crdt.UnknownValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlainEdits {
 
-    private static final ValueForm ANY = ValueForm.of(Object.class);
+    private static final ValueForm ANY = ValueForm.of(Object.class, DeclaredChanges.NONE);
 
     private final Document document;
     private final List<Runnable> edits = new ArrayList<>();
@@ -70,7 +73,17 @@ final class PlainEdits {
         switch (kind) {
             case DOCUMENT ->
                 fields(place, before instanceof Map<?, ?> old ? old : Map.of(), as(Map.class, place, kind, after));
-            case REGISTER -> form.compare(place, null, like(place, place.value().orElse(null), after), edits);
+            case REGISTER ->
+                form.compare(
+                        place,
+                        null,
+                        like(
+                                place,
+                                place.value()
+                                        .filter(Predicate.not(FieldForm.NULL::equals))
+                                        .orElse(null),
+                                after),
+                        edits);
             case MULTI_VALUE -> {
                 List<?> values = after instanceof List<?> list ? list : List.of(after);
                 form.compare(place, null, new LinkedHashSet<>(stored(place, place.values(), values)), edits);
@@ -124,7 +137,10 @@ final class PlainEdits {
     /** Returns the known element for each one that looks like it, and the others in the class of those that are present. */
     private static List<Object> stored(
             Place place, Collection<?> present, Map<@Nullable Object, Object> known, List<?> elements) {
-        Object example = present.isEmpty() ? null : present.iterator().next();
+        Object example = present.stream()
+                .filter(element -> !(element instanceof UnknownValue))
+                .findFirst()
+                .orElse(null);
         List<Object> stored = new ArrayList<>(elements.size());
         for (Object element : elements) {
             if (element == null) {

@@ -22,11 +22,12 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.UnknownValue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns any value into those of JSON: immutable maps with string keys, lists, strings, numbers, booleans and null. Sets and keys are
- * sorted, so that all replicas give the same result.
+ * sorted, so that all replicas give the same result. Entries and elements that this version cannot read are left out.
  */
 @InternalApi
 public final class PlainValues {
@@ -54,6 +55,9 @@ public final class PlainValues {
         if (value == null || value instanceof String || value instanceof Number || value instanceof Boolean) {
             return value;
         }
+        if (value instanceof UnknownValue) {
+            return null;
+        }
         if (value instanceof Optional<?> optional) {
             return of(optional.orElse(null), depth + 1);
         }
@@ -62,7 +66,9 @@ public final class PlainValues {
         }
         if (value instanceof Collection<?> elements) {
             List<@Nullable Object> list = new ArrayList<>(elements.size());
-            elements.forEach(element -> list.add(of(element, depth + 1)));
+            elements.stream()
+                    .filter(element -> !isUnknown(element))
+                    .forEach(element -> list.add(of(element, depth + 1)));
             if (value instanceof Set) {
                 list.sort(PlainValues::compare);
             }
@@ -80,6 +86,11 @@ public final class PlainValues {
         }
         String text = text(value);
         return text != null ? text : fields(value, depth + 1);
+    }
+
+    /* the value of a register is an Optional */
+    private static boolean isUnknown(@Nullable Object value) {
+        return (value instanceof Optional<?> optional ? optional.orElse(null) : value) instanceof UnknownValue;
     }
 
     /** Returns the text of a value that is usually written as one; null for a record or a class of the application. */
@@ -114,7 +125,11 @@ public final class PlainValues {
                 @Nullable Object value) {}
         List<Entry> entries = new ArrayList<>(map.size());
         Map<String, Integer> alike = new HashMap<>();
-        map.forEach((key, value) -> entries.add(new Entry(key, of(key, depth), of(value, depth))));
+        map.forEach((key, value) -> {
+            if (!isUnknown(value)) {
+                entries.add(new Entry(key, of(key, depth), of(value, depth)));
+            }
+        });
         entries.forEach(entry -> alike.merge(String.valueOf(entry.plainKey()), 1, Integer::sum));
         Comparator<Entry> byKey = (one, other) -> compare(one.plainKey(), other.plainKey());
         entries.sort(byKey.thenComparing(entry -> kindOf(entry.key())));

@@ -11,7 +11,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +47,10 @@ import org.jspecify.annotations.Nullable;
  * stays in the document; the component is then read as if the field were absent, and such elements of a set, a list
  * or a map are left out, and kept when the others are written.
  *
+ * <p>A record follows the {@code ClassHistory} and the {@code EnumHistory} that are registered with the replica's codec. A renamed component
+ * or constant is stored under its first name. An added register, flag or nested record has the default of its history, unless it has one of
+ * its own. Counters, sets, lists, texts and maps that merge always start empty.
+ *
  * <p>The record's module has to open its package to {@code org.crdt4j.core}: {@code opens com.example.profile to org.crdt4j.core;}. This is
  * not necessary if the application is on the class path. Only the components and the canonical constructor are used.
  *
@@ -50,10 +58,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Policy<R extends Record> {
 
+    private static final int MAX_BOUND = 4;
+
     private static final ClassValue<Policy<?>> ANNOTATED = new ClassValue<>() {
         @Override
         protected Policy<?> computeValue(Class<?> type) {
-            return new Policy<>(type.asSubclass(Record.class), Map.of(), Map.of(), Map.of());
+            return new Policy<>(type.asSubclass(Record.class), Map.of(), Map.of(), Map.of(), DeclaredChanges.NONE);
         }
     };
 
@@ -65,8 +75,20 @@ public final class Policy<R extends Record> {
     private final Constructor<R> constructor;
     private final List<Component> components = new ArrayList<>();
 
+    private final DeclaredChanges changes;
+    private final RecordHistory history;
+
+    /* this policy for the codecs that used it last; most applications have one */
+    private volatile List<Policy<R>> bound = List.of();
+
     private Policy(
-            Class<R> type, Map<String, Enum<?>> kinds, Map<String, Object> defaults, Map<String, Policy<?>> nested) {
+            Class<R> type,
+            Map<String, Enum<?>> kinds,
+            Map<String, Object> defaults,
+            Map<String, Policy<?>> nested,
+            DeclaredChanges changes) {
+        this.changes = changes;
+        this.history = new RecordHistory(changes.componentsOf(type));
         this.type = type;
         this.kinds = kinds;
         this.defaults = defaults;
@@ -79,7 +101,8 @@ public final class Policy<R extends Record> {
         for (RecordComponent component : declared) {
             String name = component.getName();
             unknown.remove(name);
-            components.add(new Component(component, kinds.get(name), defaults.get(name), nested.get(name)));
+            components.add(new Component(
+                    component, kinds.get(name), defaults.get(name), nested.get(name), history.of(name), changes));
         }
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException(type.getName() + " has no component " + unknown);
@@ -126,7 +149,7 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if its class does not fit the kind
      */
     public Policy<R> field(String component, Kind kind) {
-        return new Policy<>(type, with(kinds, component, kind), defaults, nested);
+        return new Policy<>(type, with(kinds, component, kind), defaults, nested, changes);
     }
 
     /**
@@ -135,7 +158,7 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if it is no map of such keys and values
      */
     public Policy<R> byKey(String component, MapKind kind) {
-        return new Policy<>(type, with(kinds, component, kind), defaults, nested);
+        return new Policy<>(type, with(kinds, component, kind), defaults, nested, changes);
     }
 
     /**
@@ -146,7 +169,7 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if the value does not fit its class
      */
     public Policy<R> orElse(String component, Object value) {
-        return new Policy<>(type, kinds, with(defaults, component, value), nested);
+        return new Policy<>(type, kinds, with(defaults, component, value), nested, changes);
     }
 
     /**
@@ -157,7 +180,7 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if it has another record class
      */
     public Policy<R> nested(String component, Policy<?> policy) {
-        return new Policy<>(type, kinds, defaults, with(nested, component, policy));
+        return new Policy<>(type, kinds, defaults, with(nested, component, policy), changes);
     }
 
     private static <V> Map<String, V> with(Map<String, V> map, String key, V value) {
@@ -170,39 +193,127 @@ public final class Policy<R extends Record> {
         return type;
     }
 
+    /** Returns this policy as it applies with the histories of a codec. */
+    @SuppressWarnings("ReferenceEquality") // a codec has one instance
+    Policy<R> under(DeclaredChanges declared) {
+        if (declared == changes) {
+            return this;
+        }
+        List<Policy<R>> known = bound;
+        for (Policy<R> policy : known) {
+            if (policy.changes == declared) {
+                return policy;
+            }
+        }
+        Policy<R> policy = new Policy<>(type, kinds, defaults, nested, declared);
+        bound = Stream.concat(Stream.of(policy), known.stream())
+                .limit(MAX_BOUND)
+                .toList();
+        return policy;
+    }
+
     /* without a document, returns the record for a document without fields */
     R read(@Nullable Document document, int depth) {
+        Object read = readOrRefusal(document == null ? List.of() : List.of(document), depth);
+        if (read instanceof Refused refused) {
+            throw refused.reason();
+        }
+        return type.cast(read);
+    }
+
+    /** Returns what a new record is compared with: the record for a document without fields, which may be {@link Refused}. */
+    Object absent(int depth) {
+        return readOrRefusal(List.of(), depth);
+    }
+
+    /** Returns the record or a {@link Refused}. There are several documents if the record is a {@link SplitField}. */
+    Object readOrRefusal(List<Document> documents, int depth) {
         if (depth > Document.MAX_DEPTH) {
             throw new IllegalArgumentException(type.getName() + " is nested deeper than " + Document.MAX_DEPTH
                     + ": make a record that contains itself Optional there");
         }
+        boolean usesLatestNames = history.usesLatestNames(documents);
         @Nullable Object[] values = new @Nullable Object[components.size()];
         for (int index = 0; index < values.length; index++) {
-            values[index] = components.get(index).read(document, depth);
+            values[index] = components.get(index).read(documents, usesLatestNames, depth);
         }
+        List<@Nullable Object> content = Arrays.asList(values);
+        Refused refused = Refused.ifAny(content, content);
         try {
-            return constructor.newInstance(values);
+            return refused != null ? refused : constructor.newInstance(values);
         } catch (InvocationTargetException thrown) {
-            throw new IllegalStateException(
-                    "the constructor of " + type.getName() + " refuses what the document holds; declare defaults for"
-                            + " absent fields, and let it accept what concurrent changes can lead to",
-                    Objects.requireNonNullElse(thrown.getCause(), thrown));
+            Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
+            return new Refused(content, new IllegalStateException(whyRefused(documents, usesLatestNames), cause));
         } catch (InstantiationException | IllegalAccessException impossible) {
             throw new IllegalStateException(impossible);
         }
     }
 
-    List<Runnable> edits(Document document, R before, R after) {
-        List<Runnable> edits = new ArrayList<>();
-        compare(document, List.of(), before, after, edits);
-        return edits;
+    private String whyRefused(List<Document> documents, boolean usesLatestNames) {
+        String refusal = "the constructor of " + type.getName() + " refuses what the document holds. ";
+        List<String> absent = components.stream()
+                .filter(component -> component.lacksValue(documents, usesLatestNames))
+                .map(Component::name)
+                .toList();
+        if (absent.isEmpty()) {
+            return refusal + "Let it accept what concurrent changes can lead to";
+        }
+        String advice = documents.stream().allMatch(Document::isVacant)
+                ? " If the document does not exist yet, write a record first, or read it with find. If a nested record may be absent,"
+                        + " declare it as Optional"
+                : " If a component was added or renamed, register the record with a ClassHistory that says so";
+        return refusal + "There is no value for " + absent
+                + ": declare a default with @OrElse or Policy.orElse, or make the component Optional." + advice;
     }
 
-    /* adds the edits that change `before` to `after` */
+    /* adds the edits that change `before`, which may be Refused, to `after` */
     void compare(Document root, List<String> at, Object before, Object after, List<Runnable> edits) {
-        for (Component component : components) {
-            component.compare(root, at, before, after, edits);
+        compareAll(root, List.of(at), before, after, edits);
+    }
+
+    /** Like {@link #compare}, for a record that can be stored under several paths. */
+    void compareAll(Document root, List<List<String>> paths, Object before, Object after, List<Runnable> edits) {
+        List<Document> documents = history.dependsOnDocument() ? Place.documentsAt(root, paths) : List.of();
+        boolean usesLatestNames = history.usesLatestNames(documents);
+        int earlierEdits = edits.size();
+        for (int index = 0; index < components.size(); index++) {
+            Component component = components.get(index);
+            Object old = before instanceof Refused refused
+                    ? ((List<?>) refused.content()).get(index)
+                    : component.get(before);
+            component.compare(root, paths, usesLatestNames, old, component.get(after), edits);
         }
+        if (edits.size() == earlierEdits) {
+            return;
+        }
+        Function<String, Place> field =
+                name -> Place.all(root, paths, List.of(name)).get(0);
+        if (usesLatestNames && !field.apply(RecordHistory.LATEST_NAMES).has(Kind.FLAG)) {
+            edits.add(field.apply(RecordHistory.LATEST_NAMES)::enable);
+        } else if (documents.stream().allMatch(Document::isVacant)) {
+            history.standIns().forEach((name, value) -> writeStandIn(field.apply(name), value, edits));
+        }
+    }
+
+    /* The kind of a removed component is not known any more, so it is taken to be the default kind of its value. */
+    private void writeStandIn(Place place, Object standIn, List<Runnable> edits) {
+        Object value = standIn instanceof Optional<?> optional ? optional.orElse(null) : standIn;
+        if (value != null && !(value instanceof Set) && !Component.isEmpty(value)) {
+            Class<?> held = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+            new FieldForm(Component.singleKindOf(held), ValueForm.of(held, changes), null, null)
+                    .initialize(place, value, edits);
+        }
+    }
+
+    /** Returns whether {@link #initialize} writes all of a record. */
+    boolean canInitialize(Object record) {
+        return components.stream().allMatch(component -> component.canInitialize(component.get(record)));
+    }
+
+    /** Adds the edits that write the registers of a record as initial values. */
+    void initialize(Place place, Object record, List<Runnable> edits) {
+        edits.add(() -> place.touch(Kind.DOCUMENT));
+        components.forEach(component -> component.initialize(place, component.get(record), edits));
     }
 
     @Override

@@ -8,12 +8,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import org.crdt4j.sequence.ItemSources;
 
 /**
  * The items that a field holds, and how one version of a record sees them. Another version may have stored an item in another integer type, or
- * an enum constant that this one does not show. A list that this version writes keeps both as they are.
+ * with a constant, a class or components that this one does not show. A list that this version writes keeps all of these.
  */
 final class StoredList {
 
@@ -37,6 +39,22 @@ final class StoredList {
                 hidden.computeIfAbsent(shown.size(), none -> new ArrayList<>()).add(item);
             }
         }
+    }
+
+    /** Returns an equal list in which each record that is a changed item keeps the unknown components of that item. */
+    List<?> withUnknownParts(List<?> items) {
+        if (shown.stream().noneMatch(form.changes()::hasUnknownParts)
+                || items.stream().anyMatch(Objects::isNull)) {
+            return items;
+        }
+        List<Object> result = new ArrayList<>(items);
+        int[] sources = ItemSources.trace(shown, result);
+        for (int index = 0; index < sources.length; index++) {
+            if (sources[index] >= 0 && !shown.get(sources[index]).equals(result.get(index))) {
+                result.set(index, form.changes().withUnknownParts(shown.get(sources[index]), result.get(index)));
+            }
+        }
+        return result;
     }
 
     /** Returns a list of the record in stored form, without the hidden items. */

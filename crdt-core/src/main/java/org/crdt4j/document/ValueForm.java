@@ -2,19 +2,22 @@
 package org.crdt4j.document;
 
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.jspecify.annotations.Nullable;
 
@@ -26,24 +29,27 @@ import org.jspecify.annotations.Nullable;
  * @param type the class in the record, boxed
  * @param element the form of the elements of a list or a set
  * @param entry the forms of the keys and of the values of a map; empty for other types
- * @param constants the constants of an enum by name
+ * @param constants the names of the constants of an enum
+ * @param changes what the codec declares about the classes of the application
  */
-record ValueForm(Class<?> type, @Nullable ValueForm element, List<ValueForm> entry, Map<String, Object> constants) {
+record ValueForm(
+        Class<?> type,
+        @Nullable ValueForm element,
+        List<ValueForm> entry,
+        @Nullable ConstantNames constants,
+        DeclaredChanges changes) {
 
-    static ValueForm of(Type declared) {
+    static ValueForm of(Type declared, DeclaredChanges changes) {
         Class<?> type = rawClass(declared);
         boolean isCollection = type == List.class || type == Set.class || type == Collection.class;
-        Map<String, Object> constants = new HashMap<>();
-        if (type.isEnum()) {
-            for (Object constant : type.getEnumConstants()) {
-                constants.put(((Enum<?>) constant).name(), constant);
-            }
-        }
         return new ValueForm(
                 MethodType.methodType(type).wrap().returnType(),
-                isCollection ? of(argument(declared, 0)) : null,
-                type == Map.class ? List.of(of(argument(declared, 0)), of(argument(declared, 1))) : List.of(),
-                Map.copyOf(constants));
+                isCollection ? of(argument(declared, 0), changes) : null,
+                type == Map.class
+                        ? List.of(of(argument(declared, 0), changes), of(argument(declared, 1), changes))
+                        : List.of(),
+                type.isEnum() ? new ConstantNames(type, changes.constantsOf(type)) : null,
+                changes);
     }
 
     static Class<?> rawClass(Type type) {
@@ -62,8 +68,8 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, List<ValueForm> ent
         if (value == null) {
             throw new IllegalArgumentException("a list or a set in a record has a null: leave it out");
         }
-        if (value instanceof Enum<?> constant && type.isEnum()) {
-            return constant.name();
+        if (constants != null && type.isInstance(value)) {
+            return constants.namesOf(value).get(0);
         }
         if (element == null) {
             return value;
@@ -75,10 +81,16 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, List<ValueForm> ent
                 : Collections.unmodifiableList((List<?>) stored);
     }
 
-    /* returns an empty result if the value is or contains a constant that this version does not have */
+    /* returns an empty result if the value is or contains a constant or a class that this version does not have */
     Optional<Object> shown(Object stored, String where) {
-        if (type.isEnum() && stored instanceof String name) {
-            return Optional.ofNullable(constants.get(name));
+        if (constants != null && stored instanceof String name) {
+            return constants.constantOf(name);
+        }
+        if (stored instanceof UnknownValue unknown) {
+            if (lacksRegistration()) {
+                throw new IncompatibleTypeException("the field " + where + " holds " + unknown.reason());
+            }
+            return Optional.empty();
         }
         if (stored instanceof Number number && isInteger(type) && isInteger(stored.getClass())) {
             return Optional.of(exact(number));
@@ -94,9 +106,21 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, List<ValueForm> ent
         }
         Collection<?> parts = (Collection<?>) stored;
         Collection<Object> shown = element.shownOf(parts, where);
-        boolean isWhole = !element.hasConstants()
+        boolean isWhole = shown.size() == parts.size()
                 || parts.stream().allMatch(part -> element.shown(part, where).isPresent());
         return isWhole ? Optional.of(shown) : Optional.empty();
+    }
+
+    /* If the record declares a class that the codec lacks, an unknown value is a mistake here, and not a value of a later version. */
+    private boolean lacksRegistration() {
+        if (element != null || !entry.isEmpty()) {
+            return element != null
+                    ? element.lacksRegistration()
+                    : entry.stream().anyMatch(ValueForm::lacksRegistration);
+        }
+        boolean needsNone =
+                type.getName().startsWith("java.") || type.isEnum() || Modifier.isAbstract(type.getModifiers());
+        return !needsNone && !changes.isRegistered(type);
     }
 
     /* returns a value with its integers in the declared classes; the value itself if they have these */
@@ -125,8 +149,11 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, List<ValueForm> ent
         return part == null ? null : resized(part);
     }
 
-    /* like shown, but a list or a set only lacks the elements that this version cannot show */
+    /* Like shown, but a list or a set only lacks the elements that this version cannot show, and an unknown constant has its substitute. */
     Optional<Object> shownInPart(Object stored, String where) {
+        if (constants != null && stored instanceof String name) {
+            return constants.constantOf(name).or(constants::forUnknown);
+        }
         return element != null && type.isInstance(stored)
                 ? Optional.of(element.shownOf((Collection<?>) stored, where))
                 : shown(stored, where);
@@ -146,8 +173,14 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, List<ValueForm> ent
                 : Collections.unmodifiableList((List<Object>) shown);
     }
 
-    boolean hasConstants() {
-        return type.isEnum() || (element != null && element.hasConstants());
+    /* returns false if reading these elements would be refused, as after an undeclared change of their class */
+    boolean fitsAll(Collection<?> stored) {
+        try {
+            shownOf(stored, "");
+            return true;
+        } catch (IncompatibleTypeException | ArithmeticException unfit) {
+            return false;
+        }
     }
 
     static boolean isInteger(Class<?> type) {
@@ -184,7 +217,9 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, List<ValueForm> ent
 
     private Object valueOf(String text) {
         if (type.isEnum()) {
-            return Optional.ofNullable(constants.get(text))
+            return Arrays.<Object>stream(type.getEnumConstants())
+                    .filter(constant -> ((Enum<?>) constant).name().equals(text))
+                    .findAny()
                     .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no constant " + text));
         }
         if (isInteger(type)) {

@@ -6,6 +6,7 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.internal.RollbackActions;
 import org.crdt4j.internal.Tentative;
@@ -52,6 +53,11 @@ final class UpdateContext extends RollbackActions implements ReplicaContext {
     @Override
     public long nextEvents(int count) {
         return root.nextEvents(count);
+    }
+
+    @Override
+    public DeclaredChanges declaredChanges() {
+        return root.declaredChanges();
     }
 
     @Override

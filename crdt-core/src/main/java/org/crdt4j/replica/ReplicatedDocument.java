@@ -93,11 +93,11 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @throws ArithmeticException if a counter would overflow; other components may have been written
      */
     public void write(Record record) {
-        replace(record.getClass(), record);
-    }
-
-    private <R extends Record> void replace(Class<R> type, Record record) {
-        update(type, present -> type.cast(record));
+        object.update(document -> {
+            Consumer<Document> differences = document.differencesTo(record);
+            object.checkUpdate(differences);
+            differences.accept(document);
+        });
     }
 
     /**

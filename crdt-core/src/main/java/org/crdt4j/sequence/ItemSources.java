@@ -10,13 +10,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.sequence.Differences.Hunk;
 
 /**
  * Traces the values of a changed copy of a list to the items of the original. A value that is missing in one place and new in another was
  * moved, and one that {@linkplain Rewordings resembles} a missing value in its place was set. Any other value is new.
  */
-final class ItemSources {
+@InternalApi
+public final class ItemSources {
 
     static final int NONE = -1;
 
@@ -44,6 +46,11 @@ final class ItemSources {
         findMoved(hunks);
         hunks.forEach(this::findReworded);
         hunks.forEach(this::findReplaced);
+    }
+
+    /** Returns, for each value of a changed copy, the index of the item that it is, or a negative number if it is new. */
+    public static int[] trace(List<?> before, List<?> after) {
+        return new ItemSources(before, after).sources;
     }
 
     /** Returns the item that a value is, or {@link #NONE}. */

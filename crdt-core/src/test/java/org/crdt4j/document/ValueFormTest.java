@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.junit.jupiter.api.Test;
 
 /** How the values of a component's class are written in annotations, and what its default is. */
@@ -35,7 +36,7 @@ class ValueFormTest {
     }
 
     private static Object parsed(Class<?> type, String text) {
-        return ValueForm.of(type).parsed(text);
+        return formOf(type).parsed(text);
     }
 
     private static void assertNoValue(Class<?> type, String text) {
@@ -73,16 +74,16 @@ class ValueFormTest {
 
     @Test
     void zeros_areOfTheClassOfTheComponent() {
-        assertEquals((byte) 0, ValueForm.of(byte.class).zero());
-        assertEquals((short) 0, ValueForm.of(short.class).zero());
-        assertEquals(0, ValueForm.of(int.class).zero());
-        assertEquals(0L, ValueForm.of(long.class).zero());
-        assertEquals(BigInteger.ZERO, ValueForm.of(BigInteger.class).zero());
-        assertEquals(false, ValueForm.of(boolean.class).zero());
-        assertEquals(0.0, ValueForm.of(double.class).zero());
-        assertEquals(0.0f, ValueForm.of(float.class).zero());
-        assertEquals('\0', ValueForm.of(char.class).zero());
-        assertNull(ValueForm.of(String.class).zero());
+        assertEquals((byte) 0, formOf(byte.class).zero());
+        assertEquals((short) 0, formOf(short.class).zero());
+        assertEquals(0, formOf(int.class).zero());
+        assertEquals(0L, formOf(long.class).zero());
+        assertEquals(BigInteger.ZERO, formOf(BigInteger.class).zero());
+        assertEquals(false, formOf(boolean.class).zero());
+        assertEquals(0.0, formOf(double.class).zero());
+        assertEquals(0.0f, formOf(float.class).zero());
+        assertEquals('\0', formOf(char.class).zero());
+        assertNull(formOf(String.class).zero());
     }
 
     @Test
@@ -97,10 +98,14 @@ class ValueFormTest {
 
     @Test
     void elements_areStoredAndShownLikeValues() {
-        ValueForm sizes = ValueForm.of(declared("sizes"));
+        ValueForm sizes = formOf(declared("sizes"));
         Object stored = sizes.stored(List.of(Size.LARGE, Size.SMALL));
         assertEquals(List.of("LARGE", "SMALL"), stored);
         assertEquals(Optional.of(List.of(Size.LARGE, Size.SMALL)), sizes.shown(stored, "sizes"));
         assertEquals(Optional.empty(), sizes.shown(List.of("LARGE", "HUGE"), "sizes"));
+    }
+
+    private static ValueForm formOf(Type type) {
+        return ValueForm.of(type, DeclaredChanges.NONE);
     }
 }

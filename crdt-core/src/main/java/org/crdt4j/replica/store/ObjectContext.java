@@ -10,6 +10,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.internal.Tentative;
 import org.crdt4j.replica.message.BatchLimits;
@@ -94,6 +95,11 @@ public class ObjectContext implements ReplicaContext, Tentative {
         if (!state.version().covers(reflected)) {
             floor = floor == null || reflected.covers(floor) ? reflected : floor.join(reflected);
         }
+    }
+
+    @Override
+    public DeclaredChanges declaredChanges() {
+        return state.codec().declaredChanges();
     }
 
     @Override

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.codec;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.codec.ClassHistory.Fate;
+import org.crdt4j.codec.ClassHistory.Part;
+import org.crdt4j.crdt.DeclaredChanges;
+import org.jspecify.annotations.Nullable;
+
+/** Tells documents what the histories of a codec's classes declare. */
+final class RegisteredChanges implements DeclaredChanges {
+
+    private final Map<Class<?>, KnownClass> byClass;
+    private final Remainders remainders;
+
+    RegisteredChanges(Map<Class<?>, KnownClass> byClass, Remainders remainders) {
+        this.byClass = byClass;
+        this.remainders = remainders;
+    }
+
+    @Override
+    public List<Component> componentsOf(Class<?> record) {
+        if (!(byClass.get(record) instanceof RecordClass known)) {
+            return List.of();
+        }
+        return known.places().stream()
+                .map(RecordPlace::part)
+                .map(part -> new Component(part.names(), part.fate() == Fate.PRESENT, substituteOf(part)))
+                .toList();
+    }
+
+    private static @Nullable Object substituteOf(Part part) {
+        return switch (part.fate()) {
+            case PRESENT -> part.absent();
+            case REMOVED -> part.standIn();
+            case DROPPED -> null;
+        };
+    }
+
+    @Override
+    public Constants constantsOf(Class<?> type) {
+        if (!(byClass.get(type) instanceof EnumClass known)) {
+            return NONE.constantsOf(type);
+        }
+        Map<String, Enum<?>> renamed = new HashMap<>();
+        known.renamed().forEach((constant, name) -> renamed.put(name, constant));
+        return new Constants(renamed, known.removed(), known.unknown());
+    }
+
+    @Override
+    public boolean isRegistered(Class<?> type) {
+        return byClass.containsKey(type)
+                || byClass.values().stream()
+                        .anyMatch(known ->
+                                known instanceof OwnClass && known.type().isAssignableFrom(type));
+    }
+
+    @Override
+    public boolean hasUnknownParts(Object value) {
+        return remainders.of(value) != null;
+    }
+
+    @Override
+    public Object withUnknownParts(Object earlier, Object changed) {
+        return earlier.getClass() == changed.getClass() && byClass.get(changed.getClass()) instanceof RecordClass known
+                ? known.withUnknownParts(earlier, changed, remainders, this)
+                : changed;
+    }
+}

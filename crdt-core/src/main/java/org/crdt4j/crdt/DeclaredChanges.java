@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.crdt;
+
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.annotation.InternalApi;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The histories of the application's classes, as they were registered with a codec. Documents store records by the names of their
+ * components, and use this to follow the same declarations as stored values. Thread-safe.
+ */
+@InternalApi
+public interface DeclaredChanges {
+
+    /** The declarations of an object that has no codec. */
+    DeclaredChanges NONE = new DeclaredChanges() {};
+
+    /**
+     * A component that a record has or once had.
+     *
+     * @param names all names that it has had, from the first to the latest
+     * @param exists whether the record still has it
+     * @param substitute for an added component, its value in older data; for a removed one, the value that older versions read in new data;
+     * null if there is none
+     */
+    record Component(
+            List<String> names, boolean exists, @Nullable Object substitute) {}
+
+    /**
+     * The changes of an enum.
+     *
+     * @param renamed the renamed constants, by the names under which they are stored
+     * @param removed the replacements of removed constants, by the names of those
+     * @param unknown the constant that is shown for those of later versions, or null
+     */
+    record Constants(
+            Map<String, Enum<?>> renamed,
+            Map<String, Enum<?>> removed,
+            @Nullable Enum<?> unknown) {}
+
+    /** Returns the components of a record in the order of its history, or an empty list if the record is not registered. */
+    default List<Component> componentsOf(Class<?> record) {
+        return List.of();
+    }
+
+    /** Returns the changes of an enum. */
+    default Constants constantsOf(Class<?> type) {
+        return new Constants(Map.of(), Map.of(), null);
+    }
+
+    /** Returns whether a class of the application is registered. */
+    default boolean isRegistered(Class<?> type) {
+        return false;
+    }
+
+    /** Returns whether a value was read with components that this version does not know. */
+    default boolean hasUnknownParts(Object value) {
+        return false;
+    }
+
+    /** Returns a value that equals {@code changed}, and is stored with the components of {@code earlier} that this version does not know. */
+    default Object withUnknownParts(Object earlier, Object changed) {
+        return changed;
+    }
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes a value that can be stored under several names: see {@link RecordHistory} and {@link ConstantNames}. The writers of these
+ * fields did not see each other's changes, so the fields are combined like concurrent changes of one field.
+ *
+ * <p>Content is changed where it is, and never moved to the first name: two replicas could do that at the same time and double it.
+ */
+record SplitField(FieldForm form) {
+
+    /** Returns the value of several live fields that are not documents. */
+    Optional<Object> read(List<Object> fields, String name) {
+        if (form.kind() == Kind.REGISTER) {
+            return form.valueOf(Collections.max(fields, Comparator.comparing(SplitField::timeOf)), name);
+        }
+        return fields.stream()
+                .flatMap(field -> form.valueOf(field, name).stream())
+                .reduce(this::combined);
+    }
+
+    static HybridTimestamp timeOf(Object register) {
+        return ((LastWriterWinsRegister<?>) register).time().orElse(HybridTimestamp.ZERO);
+    }
+
+    private Object combined(Object one, Object other) {
+        return switch (form.kind()) {
+            case COUNTER -> {
+                BigInteger sum = FieldForm.big(one).add(FieldForm.big(other));
+                yield form.form().exact(sum);
+            }
+            case FLAG -> (Boolean) one || (Boolean) other;
+            case TEXT, RICH_TEXT -> (String) one + other;
+            default -> {
+                List<Object> all = new ArrayList<>((Collection<?>) one);
+                all.addAll((Collection<?>) other);
+                yield one instanceof Set ? Collections.unmodifiableSet(new LinkedHashSet<>(all)) : List.copyOf(all);
+            }
+        };
+    }
+
+    /**
+     * Adds the edits that change the value.
+     *
+     * @param places the places where it can be, beginning with the one under its first name
+     */
+    void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+        Place first = places.get(0);
+        List<Place> others =
+                places.stream().skip(1).filter(place -> place.has(form.kind())).toList();
+        List<Place> all = new ArrayList<>(others);
+        boolean isAssigned = form.kind() == Kind.REGISTER || form.kind() == Kind.MULTI_VALUE;
+        if (isAssigned || others.isEmpty() || first.has(form.kind()) || form.kind() == Kind.DOCUMENT) {
+            all.add(0, first);
+        }
+        if (after != null && form.kind() == Kind.DOCUMENT) {
+            form.document(all, before, after, edits);
+        } else if (after == null || isAssigned || all.size() == 1 || after.equals(false)) {
+            all.forEach(place -> form.compare(place, before, after, edits));
+        } else if (after instanceof Set<?> elements) {
+            form.compare(all.get(0), before, after, edits);
+            Set<Object> kept = new LinkedHashSet<>(before == null ? Set.of() : (Set<?>) before);
+            kept.retainAll(elements);
+            others.forEach(place -> form.compare(place, before, kept, edits));
+        } else if (after instanceof String || after instanceof List) {
+            compareParts(all, unitsOf(before), unitsOf(after), edits);
+        } else {
+            form.compare(all.get(0), before, after, edits);
+        }
+    }
+
+    /* A text or a list is the sequence of its parts. Each part gets the changes of its own range. */
+    private void compareParts(List<Place> parts, List<?> before, List<?> after, List<Runnable> edits) {
+        List<Object> present = new ArrayList<>();
+        List<Integer> ends = new ArrayList<>();
+        for (Place part : parts) {
+            present.addAll(unitsOf(form.read(List.of(part)).orElse(null)));
+            ends.add(present.size());
+        }
+        int startBefore = 0;
+        int startAfter = 0;
+        for (int index = 0; index < parts.size(); index++) {
+            boolean isLast = index == parts.size() - 1;
+            int endBefore = isLast ? before.size() : moved(ends.get(index), present, before);
+            int endAfter = isLast ? after.size() : moved(endBefore, before, after);
+            form.compare(
+                    parts.get(index),
+                    valueOf(before.subList(startBefore, endBefore)),
+                    valueOf(after.subList(startAfter, endAfter)),
+                    edits);
+            startBefore = endBefore;
+            startAfter = endAfter;
+        }
+    }
+
+    /* Returns where a position is in a changed sequence. A position within the changed range goes to the end of that range. */
+    private static int moved(int position, List<?> from, List<?> to) {
+        int shorter = Math.min(from.size(), to.size());
+        int prefix = 0;
+        while (prefix < shorter && from.get(prefix).equals(to.get(prefix))) {
+            prefix++;
+        }
+        int suffix = 0;
+        while (suffix < shorter - prefix && from.get(from.size() - 1 - suffix).equals(to.get(to.size() - 1 - suffix))) {
+            suffix++;
+        }
+        return position <= prefix ? position : to.size() - Math.min(suffix, from.size() - position);
+    }
+
+    private static List<?> unitsOf(@Nullable Object value) {
+        if (value instanceof String text) {
+            return text.codePoints().boxed().toList();
+        }
+        return value == null ? List.of() : new ArrayList<>((List<?>) value);
+    }
+
+    private Object valueOf(List<?> units) {
+        if (form.kind() != Kind.TEXT && form.kind() != Kind.RICH_TEXT) {
+            return units;
+        }
+        StringBuilder text = new StringBuilder();
+        units.forEach(unit -> text.appendCodePoint((Integer) unit));
+        return text.toString();
+    }
+}
