@@ -902,7 +902,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     ReplicaLog log() {
-        Uploads uploads = new Uploads(state, unreadable.types(), updates, clock::correct);
+        Uploads uploads = new Uploads(state, unreadable, updates, clock::correct);
         return new ReplicaLog(
                 this,
                 state,

@@ -39,6 +39,7 @@ import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.crdt4j.replica.upload.PushJoin;
 import org.crdt4j.replica.upload.UploadCheck;
 import org.crdt4j.replica.upload.Uploads;
+import org.crdt4j.replica.upload.ValueSizes;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 
@@ -322,12 +323,21 @@ public final class ReplicaLog {
      * @return the parts, to be received in this order; each is an upload of its own. Empty if there is nothing to send
      */
     public List<byte[]> upload(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
+        int most = largestPart(maxBytes, wholeBytes);
+        return atomically(() -> uploads.since(state.received().complete(seen), maxBytes, most, stored));
+    }
+
+    /** Like {@link #upload}, but always made of the present state, so that values which were removed or overwritten are not sent. */
+    public List<byte[]> uploadOfState(VersionVector seen, int maxBytes, int wholeBytes) {
+        int most = largestPart(maxBytes, wholeBytes);
+        return atomically(() -> uploads.ofState(state.received().complete(seen), maxBytes, most));
+    }
+
+    private int largestPart(int maxBytes, int wholeBytes) {
         if (maxBytes < LEAST_PART_BYTES) {
             throw new IllegalArgumentException("a part needs at least " + LEAST_PART_BYTES + " bytes: " + maxBytes);
         }
-        int most =
-                Math.max(maxBytes, Math.min(wholeBytes, state.codec().limits().maxMessageBytes()));
-        return atomically(() -> uploads.since(state.received().complete(seen), maxBytes, most, stored));
+        return Math.max(maxBytes, Math.min(wholeBytes, state.codec().limits().maxMessageBytes()));
     }
 
     /** Like the other form, for a replica whose own log is not at hand. */
@@ -367,6 +377,14 @@ public final class ReplicaLog {
                     return accepted;
                 },
                 true);
+    }
+
+    /**
+     * Returns by how many bytes an upload would make the values of its objects smaller, which is negative if they would grow. It changes
+     * nothing, visits the whole of these objects under the lock, and throws like {@link #receiveWhole}.
+     */
+    public long bytesFreedBy(List<byte[]> upload, Predicate<ReplicaId> mayWrite) {
+        return lock.reading(() -> ValueSizes.freedBy(checked(upload, mayWrite), state, unreadable));
     }
 
     /** Returns the last event of each origin in an upload. Takes no lock, and decodes no content. */

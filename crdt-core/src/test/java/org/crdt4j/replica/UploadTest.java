@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
@@ -283,6 +284,59 @@ class UploadTest {
         upload(later, PART);
         assertEquals(
                 Optional.of("a second later"), server.<String, String>map("map").get("key"));
+    }
+
+    @Test
+    void aPartHasNoMoreIdentitiesThanEveryServerTakes() {
+        List<byte[]> stored = new ArrayList<>();
+        for (int start = 0; start < 1_100; start++) {
+            Replica run = open(100 + start, () -> 0);
+            run.onPush(stored::add);
+            run.<Integer>set("starts").add(start);
+        }
+        ReplicaLog log = ReplicaLog.of(client);
+        log.replay(stored);
+
+        for (List<byte[]> parts : List.of(
+                log.upload(VersionVector.empty(), LARGE, LARGE, () -> stored),
+                log.uploadOfState(VersionVector.empty(), LARGE, LARGE))) {
+            assertTrue(parts.stream()
+                    .allMatch(part -> log.lastEventsIn(List.of(part)).size() <= 1_024));
+            Replica empty = open(1, () -> 0);
+            send(parts, empty, any -> true, new ArrayList<>());
+            assertEquals(1_100, empty.set("starts").size());
+        }
+    }
+
+    private record Label(String text) {}
+
+    @Test
+    void changesOfAnObjectThatHasBecomeUnreadable_getThrough() {
+        for (int starts = 1; starts <= 2; starts++) {
+            Replica newer = Replica.builder("newer")
+                    .codec(Codec.builder().register(Label.class, 100).build())
+                    .open();
+            newer.set("labels").addAll(List.of("kept", "removed"));
+            Replica older = open(2, () -> 0);
+            ReplicaLog.of(older).replay(newer.deltasSince(older.version()));
+            older.set("labels").remove("removed");
+            older = starts == 1 ? older : reloaded(older, 3);
+            older.set("labels").add("added");
+            older.text("note").append("typed");
+            newer.set("labels").add(new Label("new"));
+            download(newer, older);
+            older = resumed(older);
+            assertEquals(1, older.unreadable().size());
+
+            List<byte[]> parts = ReplicaLog.of(older).upload(newer.version(), PART);
+            send(parts, newer, any -> true, new ArrayList<>());
+            assertEquals(
+                    Set.of("kept", "added", new Label("new")),
+                    newer.set("labels").elements());
+            assertEquals("typed", newer.text("note").toString());
+            assertEquals(older.version(), newer.version());
+            older.checkInvariants();
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ package org.crdt4j.spaces;
 import java.security.Principal;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Authenticator;
+import org.crdt4j.spaces.sync.SyncReason;
 
 /**
  * Serves spaces to {@linkplain SpacesBuilder#server clients}. Give it to the embedded server or to a {@link
@@ -43,8 +45,8 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
      * Returns a builder.
      *
      * @param users identifies the user of a client
-     * @param access says what a user may do with the space of a name. It is asked for each request and each answer, from several threads, and
-     *     that connection waits meanwhile. If it throws, the client tries again later
+     * @param access says what a user may do with the space of a name. It is asked for each request, and again before an answer that has
+     *     changes is sent. It is called from several threads, and that connection waits meanwhile. If it throws, the client tries again later
      * @param <U> a {@code String} or a {@link Principal}; for another class, set {@link Builder#userName}
      */
     public static <U> Builder<U> builder(
@@ -78,6 +80,16 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
     /** {@return the number of open connections} */
     public int connections() {
         return hub.connections();
+    }
+
+    /**
+     * Returns how many requests and connections this endpoint has refused since it was built, for each kind of reason. Each refusal is also
+     * logged to {@code org.crdt4j.spaces}: one of each kind in a minute as a warning, and the others at the level {@code DEBUG}.
+     *
+     * @return an unmodifiable map with all kinds, including those that have not occurred
+     */
+    public Map<SyncReason.Kind, Long> refusals() {
+        return hub.refusals();
     }
 
     /** Closes all connections. The spaces stay open. */
@@ -154,7 +166,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             return this;
         }
 
-        /** Sets how many spaces a connection may synchronise, 20,000 by default. Further ones stay offline. */
+        /** Sets how many spaces a connection may synchronise, 20,000 by default. Further ones stay offline. Empty and deleted spaces do not count. */
         public Builder<U> maxSpaces(int spaces) {
             maxSpaces = Spaces.checkLimit(spaces);
             return this;
@@ -172,7 +184,10 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             return this;
         }
 
-        /** Sets the heap of a space beyond which it takes no changes of clients; by default the {@linkplain SpacesBuilder#memory memory} of all. */
+        /**
+         * Sets the heap of a space beyond which clients cannot add to it; by default the {@linkplain SpacesBuilder#memory memory} of all. A full
+         * space still takes removals.
+         */
         public Builder<U> maxSpaceBytes(long bytes) {
             maxSpaceBytes = checked(bytes, "maxSpaceBytes");
             return this;

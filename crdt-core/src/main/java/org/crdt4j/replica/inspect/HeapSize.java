@@ -68,8 +68,13 @@ public final class HeapSize {
 
     /** Returns the bytes. The caller holds the replica's lock. */
     public static long of(ReplicaState state) {
+        return ofValue(state);
+    }
+
+    /** Returns the bytes of a value and of all that it refers to. */
+    public static long ofValue(Object value) {
         HeapSize size = new HeapSize();
-        size.add(state);
+        size.add(value);
         while (!size.open.isEmpty()) {
             size.visit(size.open.pop());
         }

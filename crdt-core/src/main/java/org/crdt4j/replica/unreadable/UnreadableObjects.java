@@ -284,6 +284,23 @@ public final class UnreadableObjects {
         return entry;
     }
 
+    /**
+     * Returns an unreadable object as it was before a message came that cannot be decoded. The result is not part of the replica.
+     *
+     * @param seen the result has all events of the object beyond this version
+     * @throws IncompatibleTypeException if some of these events cannot be decoded
+     */
+    public ObjectEntry<?, ?, ?> readableBeyond(ObjectEntry<?, ?, ?> entry, VersionVector seen) {
+        UnreadableEntry kept = (UnreadableEntry) entry;
+        CrdtType<?, ?, ?> type = types.get(kept.type().name());
+        ObjectEntry<?, ?, ?> part = type == null ? null : new Reading<>(kept, type).wholeRowsBeyond(seen);
+        if (part == null
+                || !seen.join(part.clock().vector()).covers(kept.clock().vector())) {
+            throw kept.refusal();
+        }
+        return part;
+    }
+
     /* does not retry for the same reason */
     private void readAgain(UnreadableEntry entry) {
         CrdtType<?, ?, ?> type = types.get(entry.type().name());
@@ -382,6 +399,23 @@ public final class UnreadableObjects {
         private D noted(Decoded<D> decoded) {
             latest = decoded.latestTimestamp().compareTo(latest) > 0 ? decoded.latestTimestamp() : latest;
             return decoded.value();
+        }
+
+        /** Joins the whole states that can be decoded and that have events beyond a version. */
+        ObjectEntry<T, D, C> wholeRowsBeyond(VersionVector seen) {
+            for (Message message : messages.all()) {
+                if (message instanceof Message.Rows rows
+                        && rows.rows().get(0).leftOut().isEmpty()
+                        && !seen.covers(rows.rows().get(0).clock())) {
+                    try {
+                        decode(message);
+                    } catch (IncompatibleTypeException unknownClass) {
+                        // the caller notices if events are missing
+                    }
+                }
+            }
+            steps.forEach(Runnable::run);
+            return entry;
         }
 
         /** Refuses an object if a dependency of an event has not arrived. */

@@ -32,11 +32,8 @@ abstract class Source<T extends Crdt<D, C>, D extends Delta<D>, C> {
         this.seen = seen;
     }
 
-    /** Returns the source of an object, for a server at a version. */
+    /** Returns the source of a readable object, for a server at a version. */
     static Source<?, ?, ?> of(ObjectEntry<?, ?, ?> entry, VersionVector seen) {
-        if (!entry.isReadable()) {
-            throw entry.whyUnreadable().orElseThrow();
-        }
         return entry instanceof DottedEntry<?, ?, ?> dotted ? Dotted.whole(dotted, seen) : new Dotless<>(entry, seen);
     }
 

@@ -19,6 +19,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.crdt4j.replica.write.Updates;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,9 @@ final class StatePushes {
      * event of its object. With several origins it must not: after a restore, a third replica may have that event and lack the removal.
      *
      * Otherwise the rest follows the windows, in new events of this replica. They change nothing here. But they give each part a number, and
-     * keep the history true: if the upload breaks off and goes on with the pushes as they were made, no removal is skipped. */
+     * keep the history true: if the upload breaks off and goes on with the pushes as they were made, no removal is skipped.
+     *
+     * An object that has become unreadable is sent as it was before. It cannot get a new event, so its rest always goes with its last one. */
 
     private final ReplicaState state;
     private final Updates updates;
@@ -45,7 +48,7 @@ final class StatePushes {
     private int maxBytes;
     private Codec partCodec;
 
-    StatePushes(ReplicaState state, Updates updates, VersionVector seen) {
+    StatePushes(ReplicaState state, UnreadableObjects unreadable, Updates updates, VersionVector seen) {
         this.state = state;
         this.updates = updates;
         this.seen = seen;
@@ -54,7 +57,7 @@ final class StatePushes {
         partCodec = codec;
         for (ObjectEntry<?, ?, ?> entry : state.objects().changedSince(seen)) {
             if (!ObjectNames.isInternal(entry.name())) {
-                sources.add(Source.of(entry, seen));
+                sources.add(Source.of(entry.isReadable() ? entry : unreadable.readableBeyond(entry, seen), seen));
             }
         }
     }
@@ -74,9 +77,13 @@ final class StatePushes {
         reached.clear();
         addWindows(false);
         List<Runnable> events = new ArrayList<>();
-        sources.forEach(source -> planRest(source, events));
+        sources.stream().filter(this::takesEvents).forEach(source -> planRest(source, events));
         events.forEach(Runnable::run); // none is made unless all can be encoded
         return pushes;
+    }
+
+    private boolean takesEvents(Source<?, ?, ?> source) {
+        return state.objects().contains(source.entry);
     }
 
     private void limitTo(int bytes) {
@@ -133,7 +140,7 @@ final class StatePushes {
         List<Message.Part> parts = new ArrayList<>();
         long bytes = 0;
         for (Source<?, ?, ?> source : inside) {
-            boolean isLast = withRest && source.endsWith(origin, high);
+            boolean isLast = (withRest || !takesEvents(source)) && source.endsWith(origin, high);
             Message.Row row = isIndivisible ? source.row(isLast, codec) : ifShort(() -> source.row(isLast, partCodec));
             bytes += row == null ? 0 : row.content().length;
             if (row == null || (bytes > maxBytes && !isIndivisible)) {

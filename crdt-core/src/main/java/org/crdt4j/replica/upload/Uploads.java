@@ -2,7 +2,9 @@
 package org.crdt4j.replica.upload;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
@@ -13,20 +15,24 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.unreadable.KnownTypes;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.crdt4j.replica.write.Updates;
 
 /** Creates the messages with which a client brings a server up to its own state. Guarded by the replica's lock. */
 public final class Uploads {
 
+    /* Servers of release 0.3.0 refuse a part with more identities that are new to them. */
+    private static final int ORIGINS_OF_A_PART = 1_024;
+
     private final ReplicaState state;
-    private final KnownTypes types;
+    private final UnreadableObjects unreadable;
     private final Updates updates;
     private final TimeCorrection correction;
 
@@ -36,9 +42,9 @@ public final class Uploads {
         void correct(List<ObjectEntry<?, ?, ?>> objects, Predicate<ReplicaId> authors);
     }
 
-    public Uploads(ReplicaState state, KnownTypes types, Updates updates, TimeCorrection correction) {
+    public Uploads(ReplicaState state, UnreadableObjects unreadable, Updates updates, TimeCorrection correction) {
         this.state = state;
-        this.types = types;
+        this.unreadable = unreadable;
         this.updates = updates;
         this.correction = correction;
     }
@@ -60,15 +66,19 @@ public final class Uploads {
             pushes = storedPushes(stored.get(), seen);
         }
         if (!pushes.isEmpty() && pushes.stream().allMatch(push -> isAcceptable(push, wholeBytes))) {
-            return messages(new PushJoin(state.codec(), types).join(pushes, maxBytes), maxBytes);
+            return messages(new PushJoin(state.codec(), unreadable.types()).join(pushes, maxBytes), maxBytes);
         }
-        correction.correct(state.history().index().since(seen), author -> missing.max(author) > 0);
         return ofState(seen, maxBytes, wholeBytes);
     }
 
-    /* The state does not tell where transactions end, so it is divided only if it has to be. */
-    private List<byte[]> ofState(VersionVector seen, int maxBytes, int wholeBytes) {
-        List<Message.AnyPush> pushes = new StatePushes(state, updates, seen).all(maxBytes, wholeBytes);
+    /**
+     * Like {@link #since}, but made of the present state, which lacks the values that were removed in the meantime. The state does not tell
+     * where transactions end, so it is divided only if it has to be.
+     */
+    public List<byte[]> ofState(VersionVector seen, int maxBytes, int wholeBytes) {
+        VersionVector version = state.version();
+        correction.correct(state.history().index().since(seen), author -> version.get(author) > seen.get(author));
+        List<Message.AnyPush> pushes = new StatePushes(state, unreadable, updates, seen).all(maxBytes, wholeBytes);
         if (PushJoin.sizeOf(pushes) <= wholeBytes) {
             try {
                 return messages(pushes, wholeBytes);
@@ -101,27 +111,36 @@ public final class Uploads {
 
     /* operations keep their times, so their state would be no better */
     private boolean isAcceptable(Message.Row row) {
-        CrdtType<?, ?, ?> type = types.find(row.type());
+        CrdtType<?, ?, ?> type = unreadable.types().get(row.type());
         if (ObjectNames.isInternal(row.name()) || !(type instanceof CausalType<?, ?, ?>)) {
             return !ObjectNames.isInternal(row.name());
         }
-        HybridTimestamp latest = state.codec()
-                .decode(type.format(), row.content(), HybridTimestamp.MAX)
-                .latestTimestamp();
-        return latest.compareTo(state.settings().clock().latestAcceptable()) <= 0;
+        try {
+            HybridTimestamp latest = state.codec()
+                    .decode(type.format(), row.content(), HybridTimestamp.MAX)
+                    .latestTimestamp();
+            return latest.compareTo(state.settings().clock().latestAcceptable()) <= 0;
+        } catch (IncompatibleTypeException unknownClass) {
+            return true; // another version of the application has written it, and the server may know its class
+        }
     }
 
     private List<byte[]> messages(List<Message.AnyPush> pushes, int maxBytes) {
         List<byte[]> messages = new ArrayList<>();
         int from = 0;
         long bytes = 0;
+        Set<ReplicaId> origins = new HashSet<>();
         for (int index = 0; index < pushes.size(); index++) {
             long size = PushJoin.sizeOf(pushes.get(index));
-            if (index > from && bytes + size > maxBytes) {
+            ReplicaId origin = pushes.get(index).origin();
+            boolean isOneTooMany = origins.size() == ORIGINS_OF_A_PART && !origins.contains(origin);
+            if (index > from && (bytes + size > maxBytes || isOneTooMany)) {
                 messages.add(message(pushes.subList(from, index), state.codec()));
                 from = index;
                 bytes = 0;
+                origins.clear();
             }
+            origins.add(origin);
             bytes += size;
         }
         if (!pushes.isEmpty()) {

@@ -76,12 +76,16 @@ final class Round {
             if (track.mayWrite) {
                 int most = client.connection.maxMessageBytes();
                 int wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * version.size();
-                track.parts.addAll(ReplicaLog.of(loaded.replica())
-                        .upload(
-                                server,
-                                Math.min(PART_BYTES, most / 4),
-                                wholeBytes,
-                                () -> client.spaces.storedMessages(track.space)));
+                int partBytes = Math.min(PART_BYTES, most / 4);
+                ReplicaLog log = ReplicaLog.of(loaded.replica());
+                track.parts.addAll(
+                        track.sendsState
+                                ? log.uploadOfState(server, partBytes, wholeBytes)
+                                : log.upload(
+                                        server,
+                                        partBytes,
+                                        wholeBytes,
+                                        () -> client.spaces.storedMessages(track.space)));
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(Reasons.READ_ONLY);
             } else if (!server.covers(version)) {
@@ -215,6 +219,9 @@ final class Round {
             track.dropUpload();
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY && !track.wasTooEarly) {
             track.dropUpload(); // the next one has the server's time
+        } else if (answer.verdict() == Frame.Verdict.REFUSED && !track.sendsState) {
+            track.sendsState = true;
+            track.dropUpload();
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY || answer.verdict() == Frame.Verdict.REFUSED) {
             track.refuse(refusalIn(answer));
         } else if (!server.covers(lastEventsOfPart)) { // release 0.3.0 may answer so after a failover
@@ -246,6 +253,7 @@ final class Round {
             track.refuse(Reasons.NOT_TAKEN); // the next upload would be the same
         } else if (track.parts.isEmpty()) {
             track.sentEdits = track.uploadEdits;
+            track.sendsState = false;
             track.doneBytes = 0;
             track.totalBytes = 0;
         }

@@ -73,6 +73,9 @@ final class Track {
     int failures;
     boolean wasTooEarly;
 
+    /** Whether the changes were refused as they were made. The present state may pass, since it lacks the values that were removed. */
+    boolean sendsState;
+
     /** What is left of an upload, the version from which it was made, and the progress of that or of a download. */
     final Deque<byte[]> parts = new ArrayDeque<>(0);
 
@@ -162,6 +165,7 @@ final class Track {
         server = null;
         refusal = null;
         wasTooEarly = false;
+        sendsState = false;
     }
 
     void refuse(SyncReason reason) {

@@ -64,6 +64,11 @@ final class Footprint {
         growth = Math.max(0, growth - growthBefore);
     }
 
+    /** Returns the most that the data can take, without the margins of {@link #heap}. It is the measurement itself if there is no growth. */
+    long dataBytes() {
+        return measured - measured / 9 + growth;
+    }
+
     long heap(long unconfirmedBytes) {
         return HEAP_OF_A_SPACE + measured + growth + HEAP_OF_AN_UNCONFIRMED_BYTE * unconfirmedBytes;
     }

@@ -525,7 +525,17 @@ public final class LoadedSpace extends Cached {
         }
     }
 
-    private void measure() {
+    /** Whether its data takes more of the heap than a limit. It is measured first, unless the estimate already decides that. */
+    public boolean isLargerThan(long bytes) {
+        synchronized (this) {
+            if (footprint.dataBytes() <= bytes || footprint.growth() == 0) {
+                return footprint.dataBytes() > bytes;
+            }
+        }
+        return measure() > bytes;
+    }
+
+    private long measure() {
         long growth;
         synchronized (this) {
             growth = footprint.growth();
@@ -537,6 +547,7 @@ public final class LoadedSpace extends Cached {
             hasDoubled = footprint.hasDoubled();
             account();
         }
+        return bytes;
     }
 
     private synchronized void account() {

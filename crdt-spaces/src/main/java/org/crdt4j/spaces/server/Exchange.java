@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
@@ -21,12 +22,15 @@ import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** One request for a space: it takes the upload, and then makes the reply. The queue of the session owns it. */
 final class Exchange {
 
-    private static final int MAX_NEW_IDENTITIES = 1_024;
+    /* A client has an identity for each start. It sends at most 1,024 in one part, but release 0.3.0 sends as many as fit. */
+    private static final int MAX_NEW_IDENTITIES = 16_384;
     private static final long MAX_UNCONFIRMED_BYTES = 16 << 20;
 
     /** Ends a request without a state. */
@@ -34,10 +38,31 @@ final class Exchange {
         private static final long serialVersionUID = 1L;
 
         final Frame.Why why;
+        final SyncReason reason;
 
+        /** Creates one with the usual reason for the answer. */
         Decline(Frame.Why why) {
-            super(why.name(), null, false, false);
+            this(
+                    why,
+                    switch (why) {
+                        case NO_ACCESS -> new SyncReason(Kind.NO_ACCESS, "the user has no access to the space");
+                        case DELETED -> new SyncReason(Kind.DELETED, "the space was deleted");
+                        case RESTORED -> new SyncReason(Kind.RESTORED, "the database of the server was restored");
+                        case TOO_MANY ->
+                            new SyncReason(Kind.LIMIT, "the client has more spaces than the server allows: leave some");
+                        case LATER -> new SyncReason(Kind.SERVER_CANNOT_STORE, "the server cannot serve the space now");
+                    });
+        }
+
+        Decline(Frame.Why why, SyncReason reason) {
+            super(reason.message(), null, false, false);
             this.why = why;
+            this.reason = reason;
+        }
+
+        /** Returns one after which the client tries again. */
+        static Decline later(Kind kind, String message) {
+            return new Decline(Frame.Why.LATER, new SyncReason(kind, message));
         }
     }
 
@@ -58,7 +83,7 @@ final class Exchange {
     private int generation;
     private VersionVector has = VersionVector.empty();
     private Frame.Verdict verdict = Frame.Verdict.WRITABLE;
-    private String reason = "";
+    private @Nullable SyncReason refusal;
 
     /* what the reply must cover for the client to conclude that its upload is stored; null if the upload was not taken */
     private @Nullable VersionVector afterUpload = VersionVector.empty();
@@ -77,7 +102,7 @@ final class Exchange {
         if (signed == null || (isFirst && sync.upload().length > 0)) {
             throw new Violation("a request builds on an answer that was not given");
         } else if (!session.isLoggedIn()) {
-            throw new Decline(Frame.Why.LATER);
+            throw Decline.later(Kind.LOGIN_NEEDED, "the server is waiting for a new token");
         }
         watch.access = session.access(space);
         if (watch.access == Access.NONE) {
@@ -96,12 +121,32 @@ final class Exchange {
         return hub.spaces.use(space, loaded -> {
             checkGeneration(loaded);
             boolean uploads = sync.upload().length > 0 && verdict == Frame.Verdict.WRITABLE;
+            if (!session.watches.admit(
+                    watch, uploads || !loaded.replica().version().isEmpty())) {
+                throw new Decline(Frame.Why.TOO_MANY);
+            }
+            VersionVector claimed = sync.has().applyTo(signed.version());
             if (uploads) {
                 accept(loaded, sync.upload(), signed.version());
+            } else if (verdict == Frame.Verdict.READ_ONLY) {
+                noteChangesOfReader(claimed, loaded.replica().version());
             }
-            has = sync.has().applyTo(signed.version()).meet(loaded.replica().version());
+            has = claimed.meet(loaded.replica().version());
             return uploads ? loaded.confirmation() : CompletableFuture.completedFuture(null);
         });
+    }
+
+    /* A client that may only read sends no upload, but its version shows that it has changes. They are counted once. */
+    private void noteChangesOfReader(VersionVector claimed, VersionVector version) {
+        long events = claimed.origins().stream()
+                .filter(origin -> claimed.get(origin) > version.get(origin)
+                        && session.key().owns(space, origin))
+                .mapToLong(claimed::get)
+                .sum();
+        if (events != 0 && events != watch.refusedEvents) {
+            session.count(space, new SyncReason(Kind.READ_ONLY, "the user has changed a space that is read-only"));
+        }
+        watch.refusedEvents = events;
     }
 
     /* After a restore, two generations may have the same number. If the signature has no tag, missing events may belong to either. */
@@ -128,28 +173,51 @@ final class Exchange {
             afterUpload = null; // the store has lost what the upload builds on
             return;
         } else if (loaded.unconfirmedBytes() > MAX_UNCONFIRMED_BYTES) {
-            throw new Decline(Frame.Why.LATER);
-        } else if (loaded.heapBytes() > hub.rules.maxSpaceBytes()) {
-            verdict = Frame.Verdict.REFUSED;
-            reason = "the space takes more than the " + hub.rules.maxSpaceBytes() + " bytes that the server allows";
-            return;
-        } else if (!hub.spaces.hasRoomFor(loaded)) {
-            throw new Decline(Frame.Why.LATER);
+            throw Decline.later(
+                    Kind.SERVER_CANNOT_STORE, "the server has not stored the earlier changes of the space yet");
         }
         try {
             VersionVector reach = watch.lost.isEmpty()
                     ? VersionVector.empty()
                     : ReplicaLog.of(loaded.replica()).lastEventsIn(List.of(upload));
-            loaded.accept(session.user().name(), upload, writers(version, vouched, reach));
+            Predicate<ReplicaId> writers = writers(version, vouched, reach);
+            checkRoom(loaded, upload, writers);
+            loaded.accept(session.user().name(), upload, writers);
             afterUpload = loaded.replica().version();
-        } catch (CrdtException | IllegalArgumentException refusal) {
-            boolean isEarly = refusal instanceof LimitExceededException limit && limit.isAboutClocks();
-            verdict = isEarly ? Frame.Verdict.TOO_EARLY : Frame.Verdict.REFUSED;
-            reason = String.valueOf(refusal.getMessage());
-            if (isEarly) {
-                session.send(new Frame.Time(hub.rules.clock().millis()));
-            }
+        } catch (CrdtException | IllegalArgumentException failure) {
+            refuse(new SyncReason(kindOf(failure), String.valueOf(failure.getMessage())));
         }
+    }
+
+    private void checkRoom(LoadedSpace loaded, byte[] upload, Predicate<ReplicaId> writers) {
+        SizeLimit.check(loaded, hub.rules.maxSpaceBytes(), upload, writers, session.allowance);
+        if (!hub.spaces.hasRoomFor(loaded)
+                && ReplicaLog.of(loaded.replica()).bytesFreedBy(List.of(upload), writers) <= 0) {
+            throw Decline.later(Kind.SERVER_CANNOT_STORE, "the memory of the server is full");
+        }
+    }
+
+    private static Kind kindOf(RuntimeException refusal) {
+        if (refusal instanceof LimitExceededException limit) {
+            return limit.isAboutClocks() ? Kind.CLOCK : Kind.LIMIT;
+        }
+        return refusal instanceof IncompatibleTypeException ? Kind.CONFLICTING_CLASSES : Kind.OTHER;
+    }
+
+    /** Makes the reply say that the upload is not taken. */
+    private void refuse(SyncReason why) {
+        verdict = why.kind() == Kind.CLOCK ? Frame.Verdict.TOO_EARLY : Frame.Verdict.REFUSED;
+        refusal = why;
+        session.count(space, why);
+        if (verdict == Frame.Verdict.TOO_EARLY) {
+            session.send(new Frame.Time(hub.rules.clock().millis()));
+        }
+    }
+
+    /** Returns why the upload was refused, or null if it was not. */
+    @Nullable
+    SyncReason refusal() {
+        return refusal;
     }
 
     /* A client writes under its own identities. Under others, it may only upload events that a server has signed and then lost. */
@@ -197,7 +265,7 @@ final class Exchange {
                     head.generation(),
                     content.isExact() ? head.tag() : Frame.NO_TAG,
                     verdict,
-                    reason,
+                    refusal == null ? "" : refusal.message(),
                     keepsSigned,
                     VersionDiff.between(before, version),
                     signed.signature(),
@@ -211,7 +279,7 @@ final class Exchange {
     private void checkUpload(VersionVector version) {
         boolean isStored = afterUpload != null && version.covers(afterUpload);
         if (!isStored && version.covers(Objects.requireNonNull(watch.reported))) {
-            throw new Decline(Frame.Why.LATER);
+            throw Decline.later(Kind.SERVER_CANNOT_STORE, "the server has not stored the changes");
         }
     }
 

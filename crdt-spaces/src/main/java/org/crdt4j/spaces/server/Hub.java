@@ -24,6 +24,7 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ public final class Hub implements SocketEndpoint {
     final Rules rules;
     final VersionSigner signer;
     final Rooms rooms = new Rooms(this);
+    final Refusals refusals = new Refusals(this::now);
 
     /** The size of the answers that wait in all outboxes. */
     final AtomicLong waitingBytes = new AtomicLong();
@@ -92,7 +94,8 @@ public final class Hub implements SocketEndpoint {
     void admit(String user) {
         connectionsByUser.merge(user, 1, (before, one) -> {
             if (before >= rules.maxUserConnections()) {
-                throw new Violation("a user may have " + rules.maxUserConnections() + " connections");
+                throw new Violation(
+                        SyncReason.Kind.LIMIT, "a user may have " + rules.maxUserConnections() + " connections");
             }
             return before + one;
         });
@@ -108,6 +111,11 @@ public final class Hub implements SocketEndpoint {
     /** Returns the number of connections. */
     public int connections() {
         return sessions.size();
+    }
+
+    /** Returns the number of refusals of each kind. */
+    public Map<SyncReason.Kind, Long> refusals() {
+        return refusals.counts();
     }
 
     long now() {

@@ -5,8 +5,10 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /** The open requests of one session, from their arrival to the last frame of their answers. The queue of the session owns it. */
@@ -50,11 +52,15 @@ final class Requests {
         if (++open > Frame.WINDOW || (watch != null && watch.isAsking)) {
             throw new Violation("the client does not wait for its answers");
         } else if (watch == null) {
+            explain(sync.space(), new Exchange.Decline(Frame.Why.TOO_MANY));
             outbox.add(new Answer(null, new Frame.Declined(sync.space(), Frame.Why.TOO_MANY), new byte[0]));
             return;
         }
         watch.isAsking = true;
         watch.isTold = false;
+        if (session.supports(Capability.REASONS)) {
+            session.delays.begin(watch.space, hub.now());
+        }
         attempt(watch, () -> {
             Exchange exchange = new Exchange(hub, watch);
             after(exchange.take(sync), watch, () -> answer(watch, exchange));
@@ -66,16 +72,21 @@ final class Requests {
         int bytes = reply.changes().length;
         if (bytes > CHUNK_BYTES && !fits(bytes)) {
             session.allowance.spendAtMost(bytes);
-            throw new Exchange.Decline(Frame.Why.LATER);
+            throw Exchange.Decline.later(SyncReason.Kind.LIMIT, "too many large answers are waiting");
         }
         count(bytes);
         var unused = reply.stored()
                 .whenComplete((stored, failure) -> session.execute(() -> {
                     if (failure == null) {
+                        session.delays.end(watch.space);
+                        SyncReason refusal = exchange.refusal();
+                        if (refusal != null) {
+                            session.explain(watch.space, refusal);
+                        }
                         outbox.add(new Answer(watch, reply.state(), reply.changes()));
                     } else {
                         count(-bytes);
-                        decline(watch, Frame.Why.LATER);
+                        notStored(watch);
                     }
                 }));
     }
@@ -98,7 +109,7 @@ final class Requests {
             return;
         }
         var unused = stored.whenComplete((done, failure) ->
-                session.execute(failure == null ? () -> attempt(watch, step) : () -> decline(watch, Frame.Why.LATER)));
+                session.execute(failure == null ? () -> attempt(watch, step) : () -> notStored(watch)));
     }
 
     /* One space that fails does not end the connection. */
@@ -108,18 +119,38 @@ final class Requests {
         } catch (Violation violation) {
             throw violation;
         } catch (Exchange.Decline declined) {
-            decline(watch, declined.why);
+            decline(watch, declined);
         } catch (RuntimeException failure) {
             hub.failed("space '" + watch.space + "' cannot be served now", failure);
-            decline(watch, Frame.Why.LATER);
+            decline(watch, new Exchange.Decline(Frame.Why.LATER));
         }
     }
 
-    private void decline(Watch watch, Frame.Why why) {
+    private void notStored(Watch watch) {
+        decline(
+                watch,
+                Exchange.Decline.later(SyncReason.Kind.SERVER_CANNOT_STORE, "the server has not stored the changes"));
+    }
+
+    /* The other answers say by themselves why they decline. */
+    private void explain(String space, Exchange.Decline declined) {
+        session.count(space, declined.reason);
+        if (declined.why == Frame.Why.LATER) {
+            session.explain(space, declined.reason);
+        }
+    }
+
+    private void decline(Watch watch, Exchange.Decline declined) {
+        Frame.Why why = declined.why;
+        session.delays.end(watch.space);
+        explain(watch.space, declined);
         watch.forgetSigned();
         watch.isTold = why != Frame.Why.NO_ACCESS;
         if (why == Frame.Why.NO_ACCESS) {
             watch.access = Access.NONE;
+        }
+        if (why == Frame.Why.NO_ACCESS || why == Frame.Why.DELETED) {
+            watches.admit(watch, false); // the space leaves the device
         }
         outbox.add(new Answer(watch, new Frame.Declined(watch.space, why), new byte[0]));
     }
@@ -140,9 +171,9 @@ final class Requests {
         return outbox.isEmpty();
     }
 
-    /* Access may have ended while the answer was waiting. */
+    /* Access may have ended since the request. An answer without changes, such as the confirmation of an upload, shows no content. */
     private void sendNext(Watch watch, Answer answer) {
-        if (session.access(watch.space) == Access.NONE) {
+        if (answer.changes.length > 0 && session.access(watch.space) == Access.NONE) {
             throw new Exchange.Decline(Frame.Why.NO_ACCESS);
         }
         int from = Math.max(0, answer.sent);

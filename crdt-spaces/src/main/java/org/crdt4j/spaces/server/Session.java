@@ -19,6 +19,7 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.link.QueuedSession;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +42,11 @@ final class Session implements QueuedSession {
     private static final int QUEUED_BYTES = 1 << 20;
 
     final Allowance allowance;
+    final Watches watches;
+    final Delays delays;
     private final Hub hub;
     private final Handshake handshake;
     private final SocketConnection connection;
-    private final Watches watches;
     private final Requests requests;
 
     private final SerialQueue queue;
@@ -82,6 +84,7 @@ final class Session implements QueuedSession {
         serveSoon = coalescing(() -> {});
         recheckSoon = coalescing(() -> recheckAt = 0);
         allowance = new Allowance(hub);
+        delays = new Delays(frame -> connection.send(Frames.encode(frame)));
         watches = new Watches(hub, this);
         requests = new Requests(hub, this, watches);
         tokenDueAt = hub.now() + TOKEN_TICKS;
@@ -108,9 +111,9 @@ final class Session implements QueuedSession {
     private void take(byte[] message) {
         allowance.spend(message.length + Allowance.FRAME);
         if (message.length > maxMessageBytes()) {
-            throw new Violation("a message may have " + maxMessageBytes() + " bytes");
+            throw new Violation(Kind.LIMIT, "a message may have " + maxMessageBytes() + " bytes");
         } else if (allowance.isIgnored()) {
-            throw new Violation("the client sends too fast");
+            throw new Violation(Kind.LIMIT, "the client sends too fast");
         } else if (connection.queuedBytes() > QUEUED_BYTES + hub.rules.maxWaitingBytes()) {
             throw new Violation("the client does not read its answers");
         }
@@ -158,8 +161,8 @@ final class Session implements QueuedSession {
     }
 
     private void logIn(String newToken) {
-        Rules.User found =
-                authenticate(newToken).orElseThrow(() -> new Violation("the server does not accept the token"));
+        Rules.User found = authenticate(newToken)
+                .orElseThrow(() -> new Violation(Kind.LOGIN_NEEDED, "the server does not accept the token"));
         setUser(found);
         token = newToken;
         tokenDueAt = 0;
@@ -171,7 +174,7 @@ final class Session implements QueuedSession {
 
     private void setUser(Rules.User found) {
         if (user != null && !user.name().equals(found.name())) {
-            throw new Violation("the token is that of another user");
+            throw new Violation(Kind.OTHER_USER, "the token is that of another user");
         }
         user = found;
         watches.recheckAll();
@@ -195,6 +198,11 @@ final class Session implements QueuedSession {
         if (supports(Capability.REASONS)) {
             send(new Frame.Reason(space, reason));
         }
+    }
+
+    /** Counts and logs that a request for a space is refused or declined. */
+    void count(String space, SyncReason reason) {
+        hub.refusals.add(user().name(), space, reason);
     }
 
     /** Whether the token is valid, as far as the server knows. */
@@ -233,10 +241,11 @@ final class Session implements QueuedSession {
     void tick(long now) {
         long deadline = tokenDueAt;
         if (deadline != 0 && now >= deadline) {
-            end(VIOLATION, "the client has sent no valid token in time");
+            refuse(null, new SyncReason(Kind.LOGIN_NEEDED, "the client has sent no valid token in time"));
         } else if (deadline == 0 && now >= serveAt) {
             serveSoon.run();
         }
+        delays.tick(now);
     }
 
     /** Checks the token and the access to all spaces again. Thread-safe. */
@@ -306,10 +315,18 @@ final class Session implements QueuedSession {
                 serve();
             }
         } catch (Violation | CorruptDataException refusal) {
-            end(VIOLATION, String.valueOf(refusal.getMessage()));
+            Kind kind = refusal instanceof Violation violation ? violation.kind : Kind.OTHER;
+            refuse(user == null ? null : user.name(), new SyncReason(kind, String.valueOf(refusal.getMessage())));
         } catch (RuntimeException | Error failure) {
             hub.failed("a client cannot be served now", failure);
             end(FAILED, "the server has failed");
+        }
+    }
+
+    private void refuse(@Nullable String userName, SyncReason reason) {
+        if (!isOver) {
+            hub.refusals.add(userName, null, reason);
+            end(VIOLATION, reason.message());
         }
     }
 

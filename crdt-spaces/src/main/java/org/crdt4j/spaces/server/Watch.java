@@ -29,6 +29,12 @@ final class Watch {
     /** Whether a SYNC has come whose answer is not completely sent yet. */
     boolean isAsking;
 
+    /** Whether the space counts against the limit of the connection, which an empty one does not. */
+    boolean isCounted;
+
+    /** The sum of the last events of the client's own identities, when it last had changes that it may not upload. */
+    long refusedEvents;
+
     /** The genuine signed version that the client has; null if it must show one. */
     @Nullable
     SignedVersion signed;

@@ -20,10 +20,14 @@ final class Watches {
     /** What a session may watch although others have used up the shared memory. */
     private static final int FREE_SPACES = 128;
 
+    /** What a session may watch in addition to its limit. Empty spaces do not count against that, but their watches take memory too. */
+    private static final int EMPTY_SPACES = 20_000;
+
     private final Hub hub;
     private final Session session;
     private final Map<String, Watch> all = new HashMap<>();
     private final Set<Watch> visited = new HashSet<>();
+    private int counted;
 
     Watches(Hub hub, Session session) {
         this.hub = hub;
@@ -43,8 +47,18 @@ final class Watches {
     }
 
     private boolean hasRoom() {
-        return all.size() < hub.rules.maxSpaces()
+        return all.size() - EMPTY_SPACES < hub.rules.maxSpaces()
                 && (all.size() < FREE_SPACES || hub.watchBytes.get() < hub.rules.maxTotalWatchBytes());
+    }
+
+    /** Records whether a space has content. Returns false if it has, and the session has reached its limit of such spaces. */
+    boolean admit(Watch watch, boolean hasContent) {
+        if (hasContent && !watch.isCounted && counted >= hub.rules.maxSpaces()) {
+            return false;
+        }
+        counted += (hasContent ? 1 : 0) - (watch.isCounted ? 1 : 0);
+        watch.isCounted = hasContent;
+        return true;
     }
 
     /** Watches spaces, and says where the client's tags are wrong. No space is loaded. */
@@ -60,8 +74,10 @@ final class Watches {
             }
         }
         Map<String, Store.Head> heads = hub.spaces.store().heads(readable.keySet());
-        readable.forEach((space, watch) ->
-                watch.tag = heads.getOrDefault(space, Store.Head.NONE).tag());
+        readable.forEach((space, watch) -> {
+            Store.Head head = heads.getOrDefault(space, Store.Head.NONE);
+            watch.tag = admit(watch, head.position() > 0) ? head.tag() : Frame.NO_TAG;
+        });
         Map<Integer, List<Long>> differing = new TreeMap<>();
         List<List<String>> groups = Frames.groups(request.spaces(), Frame.GROUP);
         for (int index = 0; index < groups.size(); index++) {
@@ -147,6 +163,7 @@ final class Watches {
             throw new Violation("a space was left before its answer");
         } else if (watch != null) {
             all.remove(space);
+            admit(watch, false);
             hub.remove(watch);
             endVisit(watch);
         }

@@ -346,7 +346,9 @@ final class HostileClientTest {
         Raw eve = new Raw().logIn();
         for (int space = 0; space < 100; space++) {
             eve.ask("list/" + space, SignedVersion.NONE);
+            eve.upload("list/" + space, upload(KEY.identity("list/" + space, 1), "a"));
         }
+        stored(server.space("more"), () -> add(server.space("more"), "rye"));
         eve.say(new Frame.Sync("more", SignedVersion.NONE, false, NOTHING, new byte[0]));
         assertEquals(Frame.Why.TOO_MANY, eve.next(Frame.Declined.class).why());
         eve.say(new Frame.Leave("list/0"));

@@ -2,8 +2,10 @@
 package org.crdt4j.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.List;
 import org.crdt4j.net.metrics.MicrometerMetrics;
 import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,5 +28,11 @@ class CrdtMetricsAutoConfiguration {
     @ConditionalOnBean(Spaces.class)
     MeterBinder crdt4jSpacesMetrics(Spaces spaces, ObjectProvider<LateChangeEvents> lateChanges) {
         return new SpacesMeters(spaces, lateChanges.getIfAvailable());
+    }
+
+    @Bean
+    @ConditionalOnBean(SpaceEndpoint.class)
+    MeterBinder crdt4jClientsMetrics(List<SpaceEndpoint> endpoints) {
+        return new EndpointMeters(endpoints);
     }
 }

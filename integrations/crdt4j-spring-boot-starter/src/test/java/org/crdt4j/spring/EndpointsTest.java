@@ -5,17 +5,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.SpaceEndpoint;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.socket.MemoryNetwork;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.crdt4j.yjs.endpoint.YGrant;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
@@ -27,6 +39,43 @@ final class EndpointsTest {
         @Bean
         Store store() {
             return new MemoryStore();
+        }
+    }
+
+    @ImportAutoConfiguration(CrdtMetricsAutoConfiguration.class)
+    static class Guarded extends Database {
+
+        @Bean
+        SpaceAccess forUsers() {
+            return (user, space) -> Access.WRITE;
+        }
+    }
+
+    @Test
+    void refusalsOfClients_areMeters() {
+        try (ConfigurableApplicationContext application =
+                Application.start(Guarded.class, "crdt4j.spaces.enabled=true", "crdt4j.spaces.endpoint.path=/spaces")) {
+            MeterRegistry registry = new SimpleMeterRegistry();
+            application.getBean("crdt4jClientsMetrics", MeterBinder.class).bindTo(registry);
+            FunctionCounter logins = registry.get("crdt4j.clients.refusals")
+                    .tag("reason", "login_needed")
+                    .functionCounter();
+            assertEquals(0, logins.count());
+            try (Spaces stranger = Spaces.builder("stranger")
+                    .store(new MemoryStore())
+                    .server(
+                            new MemoryNetwork(application.getBean(SpaceEndpoint.class), ForkJoinPool.commonPool()),
+                            () -> "token")
+                    .open()) {
+                CompletableFuture<String> turnedAway = new CompletableFuture<>();
+                var unused = stranger.space("any").sync().onStatus(status -> {
+                    if (status.reason().contains("token")) {
+                        turnedAway.complete(status.reason());
+                    }
+                });
+                turnedAway.orTimeout(1, TimeUnit.MINUTES).join();
+                assertTrue(logins.count() >= 1);
+            }
         }
     }
 
