@@ -3,12 +3,15 @@ package org.crdt4j.codec;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
@@ -177,6 +180,18 @@ public final class Codec {
         return classes.declaredChanges();
     }
 
+    /** {@return whether the application has {@linkplain Builder#ignoreStoredOrder declared} a stored order of a class to be a mistake} */
+    @InternalApi
+    public boolean ignoresStoredOrder(int id, List<String> names) {
+        return classes.ignoredOrders().contains(Map.entry(id, names));
+    }
+
+    /** {@return this codec with a listener that gets the id of the class of each value that is decoded, also of an unregistered one} */
+    @InternalApi
+    public Codec reportingClasses(IntConsumer listener) {
+        return new Codec(classes.reportingTo(listener), limits, compressing);
+    }
+
     /**
      * Encodes a value.
      *
@@ -329,6 +344,7 @@ public final class Codec {
 
         private final Map<Class<?>, KnownClass> byClass = new HashMap<>();
         private final Map<Integer, Class<?>> byId = new HashMap<>();
+        private final Set<Map.Entry<Integer, List<String>>> ignoredOrders = new HashSet<>();
         private Limits limits = Limits.defaults();
 
         private Builder() {}
@@ -410,6 +426,26 @@ public final class Codec {
         }
 
         /**
+         * Declares that a version of the application had a class in a wrong order by mistake. A storage, a store of spaces, topics or an
+         * export that this version has described are then accepted, and get the order of this codec. Stop that version first.
+         *
+         * <p>No value is converted. Those that the wrong version has written are read with their fields mixed up, so write them again. If the
+         * stored order is the right one, declare a {@link ClassHistory} instead. Running replicas and servers with the wrong order are still
+         * refused.
+         *
+         * @param id the number of the class
+         * @param names its components or fields in the wrong order, as the refusal lists them
+         * @throws IllegalArgumentException if there is no name
+         */
+        public Builder ignoreStoredOrder(int id, String... names) {
+            if (names.length == 0) {
+                throw new IllegalArgumentException("name the components of class " + id + " in the wrong order");
+            }
+            ignoredOrders.add(Map.entry(id, List.of(names)));
+            return this;
+        }
+
+        /**
          * Sets the limits.
          *
          * @param newLimits the limits for messages
@@ -425,7 +461,7 @@ public final class Codec {
          * @throws IllegalArgumentException if the class of a default in a {@link ClassHistory} is not registered
          */
         public Codec build() {
-            ValueClasses classes = new ValueClasses(byClass.values());
+            ValueClasses classes = new ValueClasses(byClass.values(), Set.copyOf(ignoredOrders), null);
             classes.checkDefaults(limits);
             return new Codec(classes, limits, false);
         }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.WireInput;
@@ -34,12 +35,19 @@ final class ValueClasses {
     private final List<OwnClass> own;
     private final ValueFormat<?>[] formats = new ValueFormat<?>[Tag.SHORT_TEXT];
     private final Remainders remainders = new Remainders();
+    private final Set<Map.Entry<Integer, List<String>>> ignoredOrders;
+    private final @Nullable IntConsumer onRead;
     private final DeclaredChanges declaredChanges = new RegisteredChanges(byClass, remainders);
 
     /* the reasons for unknown values that have been logged */
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
 
-    ValueClasses(Collection<KnownClass> registered) {
+    ValueClasses(
+            Collection<KnownClass> registered,
+            Set<Map.Entry<Integer, List<String>>> ignoredOrders,
+            @Nullable IntConsumer onRead) {
+        this.ignoredOrders = ignoredOrders;
+        this.onRead = onRead;
         for (KnownClass known : registered) {
             byClass.put(known.type(), known);
             byId.put(known.id(), known);
@@ -80,6 +88,16 @@ final class ValueClasses {
     /** Returns the registered classes. */
     Collection<KnownClass> registered() {
         return byId.values();
+    }
+
+    /** Returns the stored orders that are mistakes, each with the id of its class. */
+    Set<Map.Entry<Integer, List<String>>> ignoredOrders() {
+        return ignoredOrders;
+    }
+
+    /** Returns the same classes, with a listener for the ids that are read. */
+    ValueClasses reportingTo(IntConsumer listener) {
+        return new ValueClasses(registered(), ignoredOrders, listener);
     }
 
     /** Returns the stored parts of records that have no component here. */
@@ -190,6 +208,9 @@ final class ValueClasses {
 
     /** Returns the class with an id; refuses an id that is not registered. */
     KnownClass known(long id, String kind, ValueReader in) {
+        if (onRead != null && id <= Integer.MAX_VALUE) {
+            onRead.accept((int) id);
+        }
         KnownClass known = id > Integer.MAX_VALUE ? null : byId.get((int) id);
         if (known == null) {
             throw in.ofLaterVersion(Refusals.unregistered(kind, id, registered()));

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -517,16 +518,26 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return replicaLock.changing(() -> protocol().reception.receiveAll(opened), true);
     }
 
-    /* the state, since single changes do not show the importer the order of a text */
     @Override
     public void exportTo(Path file) {
-        ExchangeFile.write(file, replicaLock.changing(() -> messagesUnderLock(VersionVector.empty(), Replies::whole)));
+        exportTo(file, ClassLayouts.of(state.codec()));
+    }
+
+    /* the state, since single changes do not show the importer the order of a text */
+    void exportTo(Path file, ClassLayouts classes) {
+        ExchangeFile.write(file, classes, replicaLock.changing(() -> messagesUnderLock(VersionVector.empty(), Replies::whole)));
     }
 
     @Override
     public List<Refusal> importFrom(Path file) {
+        ExchangeFile export = ExchangeFile.open(file);
+        ReplicaClasses.checkImport(export, ClassLayouts.of(state.codec()), () -> {
+            ReplicaBuilder trial = builder(name).codec(state.codec());
+            unreadable.types().added().forEach(trial::type);
+            return trial;
+        });
         VersionVector before = version();
-        List<Refusal> refusals = ExchangeFile.read(file, messages -> {
+        List<Refusal> refusals = export.passTo(messages -> {
             List<Incoming> opened = decoder().decodeAll(messages);
             return importing(() -> protocol().reception.receiveAll(opened));
         });

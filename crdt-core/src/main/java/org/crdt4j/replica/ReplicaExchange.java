@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.exchange.ExchangeFile;
 
@@ -142,7 +143,7 @@ public sealed interface ReplicaExchange permits Replica {
      * @throws UncheckedIOException if it cannot be written; an existing file is unchanged
      */
     default void exportTo(Path file) {
-        ExchangeFile.write(file, deltasSince(VersionVector.empty()));
+        ExchangeFile.write(file, ClassLayouts.NONE, deltasSince(VersionVector.empty()));
     }
 
     /**
@@ -150,11 +151,12 @@ public sealed interface ReplicaExchange permits Replica {
      *
      * @return the refusals of single objects, usually none; everything else was merged
      * @throws org.crdt4j.error.CorruptDataException if the file is not an export, or is damaged or truncated; nothing is changed
+     * @throws org.crdt4j.error.IncompatibleTypeException if it has values of a class whose fields have another order here; nothing is changed
      * @throws CrdtException if a message in it is refused, for example one of a newer release; the earlier messages were merged
      * @throws UncheckedIOException if it cannot be read
      */
     default List<Refusal> importFrom(Path file) {
-        return ExchangeFile.read(file, this::receiveAll);
+        return ExchangeFile.open(file).passTo(this::receiveAll);
     }
 
     /**

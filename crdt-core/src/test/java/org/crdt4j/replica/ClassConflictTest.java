@@ -41,6 +41,8 @@ final class ClassConflictTest {
 
     record Person(String name, String city) {}
 
+    record Return(String from, String to) {}
+
     static class Base {
         int price;
     }
@@ -97,6 +99,8 @@ final class ClassConflictTest {
     static List<Pair> conflicting() {
         List<Pair> pairs = new ArrayList<>(movedFields());
         pairs.add(new Pair(codec(Flight.class, Person.class), codec(Person.class, Flight.class)));
+        pairs.add(new Pair(codec(Flight.class, Return.class), codec(Return.class, Flight.class)));
+        pairs.add(new Pair(codec(Flight.class, Person.class), codec(Person.class)));
         return pairs;
     }
 
@@ -117,6 +121,7 @@ final class ClassConflictTest {
                 new Pair(RELEASED, Codec.standard()),
                 new Pair(RELEASED, codec(Flight.class, Person.class)),
                 new Pair(RELEASED, codec(Leg.class)),
+                new Pair(RELEASED, codec(Leg.class, Flight.class)),
                 new Pair(RELEASED, codec(Renamed.class)),
                 new Pair(RELEASED, codec(Longer.class)),
                 new Pair(RELEASED, codec(Swapped.class, start)),
@@ -291,5 +296,15 @@ final class ClassConflictTest {
         Storage storage = storageOf(pair.one);
         assertOpens(storage, pair.other);
         assertOpens(storage, pair.one);
+    }
+
+    @Test
+    void storage_opensIfItsOrderIsDeclaredWrong_andThenRefusesThatOrder() {
+        Storage storage = storageOf(SWAPPED);
+        assertOpens(
+                storage,
+                Codec.builder().register(Flight.class, 100).ignoreStoredOrder(100, "to", "from").build());
+        assertOpens(storage, RELEASED);
+        assertThrows(IncompatibleTypeException.class, () -> assertOpens(storage, SWAPPED));
     }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
@@ -96,12 +97,15 @@ final class Engine {
     }
 
     void start() {
+        host.classes().admit();
         if (client == null) { // now, so that every backup has it, also one from before the first endpoint
             byte[] unused = Secrets.signingKey(store);
             strandedRights.recordIdentities(leases.current());
         }
         threads.start("writer", spaces.writer);
         upkeep.start();
+        long poll = settings.poll().toNanos(); // a signal about new classes may get lost
+        var unused = threads.timer.scheduleWithFixedDelay(host.classes()::doubt, poll, poll, TimeUnit.NANOSECONDS);
         connect();
     }
 
@@ -181,6 +185,9 @@ final class Engine {
 
         @Override
         public void signalled(String space, byte[] data) {
+            if (space.equals(Secrets.SPACE)) {
+                host.classes().doubt();
+            }
             rights.signalled(space, data);
             host.signals().signalled(space, data);
         }

@@ -214,7 +214,7 @@ public final class Space extends RoutedObjects {
     public void exportTo(Path file) {
         Objects.requireNonNull(file, "file");
         engine.spaces.await(confirm(() -> {}));
-        Transfer.export(engine.settings, engine.spaces, name, file);
+        Transfer.export(engine.settings, engine.spaces, engine.host.classes().current(), name, file);
     }
 
     /**
@@ -228,7 +228,7 @@ public final class Space extends RoutedObjects {
         Objects.requireNonNull(file, "file");
         checkNoClient("import, since it writes only as itself: import at the server");
         Caller.checkOutside("importing");
-        Transfer.merge(engine.settings, engine.spaces, name, file);
+        Transfer.merge(engine.settings, engine.spaces, engine.host.classes().current(), name, file);
     }
 
     /**

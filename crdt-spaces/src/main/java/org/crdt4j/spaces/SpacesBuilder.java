@@ -213,6 +213,8 @@ public final class SpacesBuilder {
      * Takes an identity from the store. If that fails, the store is closed.
      *
      * @throws org.crdt4j.spaces.store.StoreException if the store does not answer
+     * @throws org.crdt4j.error.IncompatibleTypeException if the registered classes conflict with those of a version that has used the store;
+     *     nothing is changed
      * @throws IllegalStateException if no store is set, or it is not set up
      */
     public Spaces open() {

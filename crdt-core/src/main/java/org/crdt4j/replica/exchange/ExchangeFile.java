@@ -19,18 +19,21 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
 
 /**
  * The file format of exported messages: the text CRDT4JX and the format number, each message after its length, -1, and a CRC32C of all
- * this. Numbers have four bytes, big-endian.
+ * this. Numbers have four bytes, big-endian. The first messages {@linkplain ClassesRow describe the classes} of the exporter.
  */
 public final class ExchangeFile {
 
@@ -40,9 +43,17 @@ public final class ExchangeFile {
     /** Messages are received in batches of about this size, so that one disk write covers many. */
     private static final int BATCH_BYTES = 1 << 20;
 
-    private ExchangeFile() {}
+    private final Path file;
+    private ClassLayouts classes = ClassLayouts.NONE;
+    private int descriptions;
 
-    public static void write(Path file, List<byte[]> messages) {
+    private ExchangeFile(Path file) {
+        this.file = file;
+    }
+
+    public static void write(Path file, ClassLayouts classes, List<byte[]> data) {
+        List<byte[]> messages = Stream.concat(classes.all().stream().map(ClassesRow::messageOf), data.stream())
+                .toList();
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
             try (FileChannel channel = FileChannel.open(
@@ -78,26 +89,62 @@ public final class ExchangeFile {
         return failure;
     }
 
-    /** Verifies the whole file, then passes its messages to a replica. Returns the refusals of single objects. */
-    public static List<Refusal> read(Path file, Function<List<byte[]>, List<Reaction>> receiver) {
+    /** Verifies the whole file, and reads the description of its classes. */
+    public static ExchangeFile open(Path file) {
+        ExchangeFile export = new ExchangeFile(file);
+        export.readAll((index, message) -> {
+            ClassLayouts described = index == export.descriptions ? ClassesRow.layoutsIn(message) : null;
+            if (described != null) {
+                export.classes = export.classes.with(described);
+                export.descriptions++;
+            }
+        });
+        return export;
+    }
+
+    /** Returns the classes of the exporter; none if an earlier release has written the file. */
+    public ClassLayouts classes() {
+        return classes;
+    }
+
+    /** Passes the messages to a replica. Returns the refusals of single objects. */
+    public List<Refusal> passTo(Function<List<byte[]>, List<Reaction>> receiver) {
         Map<String, Refusal> refusals = new LinkedHashMap<>(); // each piece of a large object is refused
         List<byte[]> batch = new ArrayList<>();
         int[] bytes = new int[1];
+        forEachMessage(message -> {
+            batch.add(message);
+            bytes[0] += message.length;
+            if (bytes[0] >= BATCH_BYTES) {
+                take(batch, receiver, refusals);
+                bytes[0] = 0;
+            }
+        });
+        take(batch, receiver, refusals);
+        return List.copyOf(refusals.values());
+    }
+
+    /** Reads the messages that have data. */
+    public void forEachMessage(Consumer<byte[]> action) {
+        readAll((index, message) -> {
+            if (index >= descriptions) {
+                action.accept(message);
+            }
+        });
+    }
+
+    private void readAll(BiConsumer<Integer, byte[]> action) {
+        int[] index = new int[1];
         try {
-            forEachMessage(file, message -> {});
-            forEachMessage(file, message -> {
-                batch.add(message);
-                bytes[0] += message.length;
-                if (bytes[0] >= BATCH_BYTES) {
-                    take(batch, receiver, refusals);
-                    bytes[0] = 0;
-                }
-            });
+            readAll(file, message -> action.accept(index[0]++, message));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file + ": " + e, e);
         }
-        take(batch, receiver, refusals);
-        return List.copyOf(refusals.values());
+    }
+
+    @Override
+    public String toString() {
+        return file.toString();
     }
 
     /* a replica stops before a message that it refuses, and throws if that is the first one */
@@ -112,7 +159,7 @@ public final class ExchangeFile {
         }
     }
 
-    private static void forEachMessage(Path file, Consumer<byte[]> action) throws IOException {
+    private static void readAll(Path file, Consumer<byte[]> action) throws IOException {
         long left = Files.size(file) - HEADER.length - 2 * Integer.BYTES;
         try (var checked = new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file)), new CRC32C());
                 var in = new DataInputStream(checked)) {

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassConflict;
 import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.sync.ClassConflicts;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 
@@ -64,6 +64,9 @@ final class FieldOrders {
         for (ClassLayout layout : codec.layouts()) {
             List<String> fields = layout.firstNames();
             List<String> before = stored.getOrDefault(layout.id(), List.of());
+            if (codec.ignoresStoredOrder(layout.id(), before)) {
+                before = List.of();
+            }
             check(before, layout);
             /* The stored order stays for a rollback if this class cannot read all stored values whole. */
             boolean readsAll = before.isEmpty()
@@ -79,7 +82,7 @@ final class FieldOrders {
 
     private static void check(List<String> before, ClassLayout layout) {
         boolean wasRecord = before.stream().noneMatch(name -> name.contains("."));
-        if (ClassConflicts.hasMovedFields(
+        if (ClassConflict.hasMovedFields(
                 new ClassLayout(layout.id(), layout.name(), wasRecord, before, before), layout)) {
             String start = before.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", "));
             throw new IncompatibleTypeException("the storage has the fields of class " + layout.id() + " in the order "

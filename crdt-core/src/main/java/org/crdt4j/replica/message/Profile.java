@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.message;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import org.crdt4j.codec.ClassLayout;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -55,49 +55,10 @@ public record Profile(long tag, Set<Capability> capabilities, List<ClassLayout> 
                     }
                 }
                 if (code == Capability.CLASSES.code) {
-                    classes = Codec.standard().decode(LAYOUTS, parameter);
+                    classes = Codec.standard().decode(ClassLayouts.WIRE, parameter).all();
                 }
             }
             return new Profile(tag, known, classes);
-        }
-    };
-
-    private static final WireFormat<List<ClassLayout>> LAYOUTS = new WireFormat<>() {
-        @Override
-        public void write(List<ClassLayout> layouts, WireOutput out) {
-            out.writeSize(layouts.size());
-            for (ClassLayout layout : layouts) {
-                out.writeCount(layout.id());
-                out.writeValue(layout.name());
-                out.writeCount(layout.isRecord() ? 1 : 0);
-                out.writeSize(layout.names().size());
-                for (int position = 0; position < layout.names().size(); position++) {
-                    String first = layout.firstNames().get(position);
-                    String latest = layout.names().get(position);
-                    out.writeValue(first);
-                    out.writeValue(latest.equals(first) ? "" : latest);
-                }
-            }
-        }
-
-        @Override
-        public List<ClassLayout> read(WireInput in) {
-            List<ClassLayout> layouts = new ArrayList<>();
-            for (int left = in.readSize(); left > 0; left--) {
-                int id = MessageFormat.readInt(in);
-                String name = MessageFormat.readString(in);
-                boolean isRecord = in.readFlag();
-                List<String> firstNames = new ArrayList<>();
-                List<String> names = new ArrayList<>();
-                for (int more = in.readSize(); more > 0; more--) {
-                    String first = MessageFormat.readString(in);
-                    String latest = MessageFormat.readString(in);
-                    firstNames.add(first);
-                    names.add(latest.isEmpty() ? first : latest);
-                }
-                layouts.add(new ClassLayout(id, name, isRecord, firstNames, names));
-            }
-            return layouts;
         }
     };
 
@@ -122,6 +83,6 @@ public record Profile(long tag, Set<Capability> capabilities, List<ClassLayout> 
     }
 
     private static byte[] encode(List<ClassLayout> classes) {
-        return Codec.standard().encode(LAYOUTS, classes);
+        return Codec.standard().encode(ClassLayouts.WIRE, new ClassLayouts(classes));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.BoundedMap;
@@ -113,13 +114,21 @@ public final class Introductions {
     private Known learn(Profile profile) {
         Known known = find(profile.tag());
         if (known == null) {
-            known = new Known(profile.capabilities(), ClassConflicts.between(own.classes(), profile.classes()));
+            known = new Known(profile.capabilities(), conflictsWith(profile));
             profiles.put(profile.tag(), known);
             for (Refusal conflict : known.conflicts) {
                 LOGGER.log(Level.ERROR, "{0}: {1}", name, conflict.reason().getMessage());
             }
         }
         return known;
+    }
+
+    private List<Refusal> conflictsWith(Profile peer) {
+        return new ClassLayouts(own.classes())
+                .conflictsWith(new ClassLayouts(peer.classes())).stream()
+                        .map(conflict -> new Refusal(
+                                conflict.here().name(), new IncompatibleTypeException(conflict.describeWith("a peer"))))
+                        .toList();
     }
 
     private @Nullable Known find(long tag) {

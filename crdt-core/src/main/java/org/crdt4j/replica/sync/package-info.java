@@ -12,7 +12,7 @@
  *   <li>{@code ScanReceiver} does the same for all objects, if this replica's version is below the floor of the peer.
  * </ul>
  *
- * <p>{@code Introductions} exchanges capabilities with peers, and keeps data from those with which {@code ClassConflicts} finds a conflict.
+ * <p>{@code Introductions} exchanges capabilities with peers, and keeps data from those whose classes conflict with the local ones.
  *
  * <p>{@code RowJoin} joins the rows of both. {@code Replies} creates messages; a long one is an {@code Answer}, which {@code RowBatch}
  * fills on demand. {@code Claims} checks the versions in messages. Higher packages take part through two interfaces: an

@@ -41,6 +41,11 @@ public final class KnownTypes {
         return isNew;
     }
 
+    /** Returns the types of the application. */
+    public Collection<CrdtType<?, ?, ?>> added() {
+        return added.values();
+    }
+
     /** Returns the type with a name, null if this replica has none. */
     @Nullable
     public CrdtType<?, ?, ?> get(String name) {

@@ -169,6 +169,7 @@ public final class Client {
                     }
                     track.waiting.removeIf(CompletableFuture::isDone); // cancelled, or out of time
                     track.waiting.add(future);
+                    connection.retryAfterConflict();
                     track.refusal = null; // its cause may be gone
                     track.isOutdated = true;
                     rounds.consider(track);

@@ -40,6 +40,7 @@ final class Connection {
     private final Client client;
     private final ClientNetwork network;
     private final Supplier<String> tokens;
+    private final ServerClasses serverClasses;
     private @Nullable Attempt current;
     private int failures;
     private int replacements;
@@ -53,6 +54,7 @@ final class Connection {
         this.client = client;
         this.network = network;
         this.tokens = tokens;
+        serverClasses = new ServerClasses(client.spaces.classes());
     }
 
     @Nullable
@@ -91,6 +93,14 @@ final class Connection {
             open();
         } else {
             current.probe();
+        }
+    }
+
+    /** Connects now if the classes conflicted last time, so that a caller learns soon whether they still do. */
+    void retryAfterConflict() {
+        SyncReason reason = offline;
+        if (reason != null && reason.kind() == SyncReason.Kind.CONFLICTING_CLASSES) {
+            open();
         }
     }
 
@@ -242,6 +252,8 @@ final class Connection {
                 client.device.setTime(time.millis(), 0);
             } else if (frame instanceof Frame.Renew) {
                 withToken(token -> send(new Frame.Token(token)));
+            } else if (frame instanceof Frame.Classes classes) {
+                compare(classes);
             } else if (offline == null) {
                 client.handle(frame);
             } else if (frame instanceof Frame.Offer offer) {
@@ -251,6 +263,14 @@ final class Connection {
                 begin(Set.of());
             } else {
                 throw Rounds.outOfPlace();
+            }
+        }
+
+        private void compare(Frame.Classes classes) {
+            SyncReason conflict = serverClasses.compare(classes.layouts());
+            if (conflict != null) {
+                client.tracks.byName.values().forEach(track -> track.fail(conflict));
+                fail(conflict);
             }
         }
 

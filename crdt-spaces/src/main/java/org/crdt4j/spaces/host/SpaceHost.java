@@ -50,6 +50,7 @@ public final class SpaceHost implements Archive.Host {
     private final Threads threads;
     private final Signals signals;
     private final Copies copies;
+    private final StoredClasses classes;
 
     public SpaceHost(
             Settings settings, Store store, Leases leases, LoadedSpaces spaces, Threads threads, Signals signals) {
@@ -60,6 +61,7 @@ public final class SpaceHost implements Archive.Host {
         this.threads = threads;
         this.signals = signals;
         copies = new Copies(settings);
+        classes = new StoredClasses(settings, store, leases);
     }
 
     public Settings settings() {
@@ -68,6 +70,10 @@ public final class SpaceHost implements Archive.Host {
 
     public Threads threads() {
         return threads;
+    }
+
+    public StoredClasses classes() {
+        return classes;
     }
 
     public Signals signals() {

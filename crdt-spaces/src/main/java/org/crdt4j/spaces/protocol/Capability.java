@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Capability {
     /** The server may send {@link Frame.Reason}. */
-    REASONS(0);
+    REASONS(0),
+
+    /** The server may send {@link Frame.Classes}. */
+    CLASSES(10);
 
     private final long mask;
 

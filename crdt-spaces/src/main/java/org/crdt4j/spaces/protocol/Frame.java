@@ -4,6 +4,7 @@ package org.crdt4j.spaces.protocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,9 @@ public sealed interface Frame {
 
     /** Why the open request for a space is delayed, or why the answer that follows refuses or declines it. */
     record Reason(String space, SyncReason reason) implements Frame {}
+
+    /** The classes of the server's store. It precedes the {@link Offer} unless there are none, and a {@link State} if they have changed. */
+    record Classes(ClassLayouts layouts) implements Frame {}
 
     /** The time of the server, and a sign of life. */
     record Time(long millis) implements Frame {}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.spaces.sync.SyncReason;
 
 /** The bytes of frames: one for the kind, then the fields. */
@@ -28,6 +29,7 @@ public final class Frames {
     private static final int PEER = 74;
     private static final int OFFER = 75;
     private static final int REASON = 76;
+    private static final int CLASSES = 100;
 
     private static final int FRESH = 1;
     private static final int WITH_SIGNED_VERSION = 2;
@@ -77,6 +79,8 @@ public final class Frames {
             out.count(REASON).text(explained.space()).reason(new SyncReason(reason.kind(), cut(reason.message())));
         } else if (frame instanceof Frame.Time time) {
             out.count(TIME).number(time.millis());
+        } else if (frame instanceof Frame.Classes classes) {
+            out.count(CLASSES).raw(classes.layouts().toBytes());
         } else if (frame instanceof Frame.Renew) {
             out.count(RENEW);
         } else if (frame instanceof Frame.Bye bye) {
@@ -124,6 +128,7 @@ public final class Frames {
             case OFFER -> new Frame.Offer(Capability.fromBits(in.number()), in.name());
             case REASON -> new Frame.Reason(in.name(), in.reason(MAX_REASON_BYTES));
             case TIME -> new Frame.Time(in.number());
+            case CLASSES -> new Frame.Classes(ClassLayouts.parse(in.rest()));
             case RENEW -> new Frame.Renew();
             case BYE -> new Frame.Bye(in.text(MAX_REASON_BYTES));
             case TAGS -> readTags(in);

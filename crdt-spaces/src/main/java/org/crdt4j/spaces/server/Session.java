@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.DeviceKey;
@@ -61,6 +63,7 @@ final class Session implements QueuedSession {
 
     /* null until the client has announced them; a client of release 0.3.0 never does */
     private @Nullable Set<Capability> capabilities;
+    private ClassLayouts describedClasses = ClassLayouts.NONE;
     private long recheckAt;
     private long beatAt;
 
@@ -126,6 +129,7 @@ final class Session implements QueuedSession {
             greet(frame);
         } else if (announced != null) {
             capabilities = announced;
+            describeClasses(hub.spaces.classes()::lastKnown);
             send(new Frame.Offer(Capability.all(), user().name()));
         } else if (frame instanceof Frame.Token renewed && tokenDueAt != 0) {
             logIn(renewed.token());
@@ -226,7 +230,18 @@ final class Session implements QueuedSession {
         return Objects.requireNonNull(key);
     }
 
+    private void describeClasses(Supplier<ClassLayouts> source) {
+        ClassLayouts classes = supports(Capability.CLASSES) ? source.get() : describedClasses;
+        if (!classes.equals(describedClasses)) {
+            send(new Frame.Classes(classes));
+        }
+        describedClasses = classes;
+    }
+
     void send(Frame frame) {
+        if (frame instanceof Frame.State) { // it may have values of a class that another server has introduced
+            describeClasses(hub.spaces.classes()::current);
+        }
         byte[] bytes = Frames.encode(frame);
         allowance.spend(bytes.length);
         connection.send(bytes);

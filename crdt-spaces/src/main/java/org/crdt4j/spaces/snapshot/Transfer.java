@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaClasses;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
@@ -19,13 +21,14 @@ public final class Transfer {
 
     private Transfer() {}
 
-    public static void export(Settings settings, LoadedSpaces spaces, String space, Path file) {
+    public static void export(Settings settings, LoadedSpaces spaces, ClassLayouts classes, String space, Path file) {
         try (Replica copy = new Copies(settings).replicaOf(space, new LogRead(spaces.openStore(), space, 0))) {
-            copy.exportTo(file);
+            ReplicaClasses.export(copy, classes, file);
         }
     }
 
-    public static void merge(Settings settings, LoadedSpaces spaces, String space, Path file) {
+    public static void merge(Settings settings, LoadedSpaces spaces, ClassLayouts classes, String space, Path file) {
+        ReplicaClasses.checkImport(file, classes, () -> settings.replica(space)); // also those of other servers
         List<byte[]> state = new ArrayList<>();
         VersionVector version;
         try (Replica copy = settings.replica(space).open()) {
