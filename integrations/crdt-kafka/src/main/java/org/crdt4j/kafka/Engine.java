@@ -33,6 +33,7 @@ final class Engine {
     final boolean isNew;
 
     final Clients clients;
+    final TopicClasses classes;
     final Shards shards;
     final Follower follower;
     final StateWriter stateWriter;
@@ -70,6 +71,8 @@ final class Engine {
             if (isNew) {
                 StateWriter.begin(clients, layout, producer);
             }
+            classes = new TopicClasses(clients, layout, builder.codec());
+            classes.admit();
             follower = new Follower(clients, layout, this::openShards);
             undo.clear();
         } catch (KafkaException failure) {
@@ -83,7 +86,7 @@ final class Engine {
         opener = new ShardOpener(clients, layout, producer, this::open, instance, this::wakeMaintenance, receipts);
         var limits = new Cache.Limits(builder.idle, builder.openShards, builder.openBytes, layout.timeout());
         shards = new Shards(opener, limits, follower::refreshAssignment, replaced);
-        stateWriter = new StateWriter(clients, layout, shards, admin);
+        stateWriter = new StateWriter(clients, layout, shards, admin, classes);
         Compactor.Rules rules = builder.rules(topics.retention());
         compactor = new Compactor(clients, layout, stateWriter, rules, builder.groupProtocol());
         alarm = new Alarm(clients, layout, shards, rules);

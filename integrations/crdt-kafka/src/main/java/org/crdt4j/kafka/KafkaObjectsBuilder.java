@@ -15,6 +15,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.ReplicaClasses;
 import org.crdt4j.replica.ReplicaLog;
 
 /** Builds {@link KafkaObjects}; see {@link KafkaObjects#builder}. */
@@ -235,6 +236,10 @@ public final class KafkaObjectsBuilder {
         return String.valueOf(properties.getOrDefault("group.protocol", "consumer"));
     }
 
+    Codec codec() {
+        return ReplicaClasses.codecOf(replica(name));
+    }
+
     ReplicaBuilder replica(String shard) {
         ReplicaBuilder builder = Replica.builder(shard);
         configurations.forEach(each -> each.accept(builder));
@@ -246,6 +251,7 @@ public final class KafkaObjectsBuilder {
      *
      * @return the objects
      * @throws KafkaObjectsException if no broker answers in time, a right is missing, or the topics would lose data; the message says what to do
+     * @throws org.crdt4j.error.IncompatibleTypeException if the registered classes conflict with those of a version that has used the topics
      * @throws IllegalStateException if kafka-clients is older than 4.1
      */
     public KafkaObjects open() {

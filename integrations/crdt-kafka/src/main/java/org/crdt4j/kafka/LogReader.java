@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -163,6 +164,33 @@ final class LogReader {
             }
         }
         return best;
+    }
+
+    /** Returns the value of the last record of some kind in the topic of states, or null if there is none. */
+    byte @Nullable [] newestState(Predicate<ConsumerRecord<byte[], byte[]>> isWanted) {
+        while (true) {
+            try {
+                return searchState(isWanted);
+            } catch (OffsetOutOfRangeException replaced) { // by a new base, while it was searched
+            }
+        }
+    }
+
+    private byte @Nullable [] searchState(Predicate<ConsumerRecord<byte[], byte[]>> isWanted) {
+        read(states, 0, -1);
+        long first = Objects.requireNonNull(consumer.beginningOffsets(List.of(states)).get(states));
+        long end = end(consumer, states);
+        List<byte[]> found = new ArrayList<>();
+        for (long window = FIRST_WINDOW; found.isEmpty() && end > first; window *= WINDOW_GROWTH) {
+            long start = Math.max(first, end - window);
+            readStates(start, end, record -> {
+                if (isWanted.test(record)) {
+                    found.add(record.value());
+                }
+            });
+            end = start;
+        }
+        return found.isEmpty() ? null : found.get(found.size() - 1);
     }
 
     /* A marker of 0.2.0 has no stamp. In its own topic the commit of its transaction takes the next offset, and copies leave that out. */

@@ -40,6 +40,7 @@ final class Resharding {
                     "the topics of '" + target.layout.name() + "' have been used: delete them, or take another name");
         }
         try {
+            target.classes.admitCopyOf(source.classes);
             for (int partition = 0; partition < source.layout.shards(); partition++) {
                 Shard shard = source.shards.acquire(partition);
                 try {

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
@@ -39,13 +40,15 @@ final class StateWriter {
     private final TopicLayout layout;
     private final Shards shards;
     private final Admin admin;
+    private final TopicClasses classes;
     private final AtomicBoolean hasWarnedOfTraces = new AtomicBoolean();
     final AtomicLong written = new AtomicLong();
 
     /* runs between writing and committing the states; for tests */
     volatile Runnable beforeCommit = () -> {};
 
-    StateWriter(Clients clients, TopicLayout layout, Shards shards, Admin admin) {
+    StateWriter(Clients clients, TopicLayout layout, Shards shards, Admin admin, TopicClasses classes) {
+        this.classes = classes;
         this.clients = clients;
         this.layout = layout;
         this.shards = shards;
@@ -110,6 +113,7 @@ final class StateWriter {
         VersionVector version = replica.version();
         boolean isBase = !last.hasStates() || last.isCopy() || last.needsNewBase();
         Stamp stamp = new Stamp(layout.topicIds(), shard.partition);
+        ClassLayouts description = classes.dueWithStates(shard.partition, isBase);
         writer.beginTransaction();
         Bundle.Written states = Bundle.write(
                 writer,
@@ -117,6 +121,9 @@ final class StateWriter {
                 shard.partition,
                 null,
                 states(shard, isBase ? VersionVector.empty() : last.version()));
+        if (!description.isEmpty()) {
+            var unused = writer.send(classes.recordOf(description));
+        }
         shard.outbox().confirmation().get(layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
         beforeCommit.run();
         long first = states.first().get().offset();
