@@ -149,7 +149,8 @@ public record ClassLayouts(List<ClassLayout> all) {
 
     private Map<Signature, Set<Integer>> idsBySignature() {
         return all.stream()
-                .collect(Collectors.groupingBy(Signature::new, Collectors.mapping(ClassLayout::id, Collectors.toSet())));
+                .collect(
+                        Collectors.groupingBy(Signature::new, Collectors.mapping(ClassLayout::id, Collectors.toSet())));
     }
 
     private static boolean hasOtherId(ClassLayout layout, Map<Signature, Set<Integer>> ids) {

@@ -525,7 +525,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /* the state, since single changes do not show the importer the order of a text */
     void exportTo(Path file, ClassLayouts classes) {
-        ExchangeFile.write(file, classes, replicaLock.changing(() -> messagesUnderLock(VersionVector.empty(), Replies::whole)));
+        ExchangeFile.write(
+                file, classes, replicaLock.changing(() -> messagesUnderLock(VersionVector.empty(), Replies::whole)));
     }
 
     @Override

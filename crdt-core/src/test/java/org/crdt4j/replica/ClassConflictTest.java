@@ -303,7 +303,10 @@ final class ClassConflictTest {
         Storage storage = storageOf(SWAPPED);
         assertOpens(
                 storage,
-                Codec.builder().register(Flight.class, 100).ignoreStoredOrder(100, "to", "from").build());
+                Codec.builder()
+                        .register(Flight.class, 100)
+                        .ignoreStoredOrder(100, "to", "from")
+                        .build());
         assertOpens(storage, RELEASED);
         assertThrows(IncompatibleTypeException.class, () -> assertOpens(storage, SWAPPED));
     }

@@ -59,7 +59,9 @@ final class ExportedClassesTest {
                 Named.of("key", it -> it.map("x").put(FLIGHT, 1)),
                 Named.of("item", it -> it.list("x").add(FLIGHT)),
                 Named.of("nested", it -> it.register("x").assign(new Trip("Ann", List.of(FLIGHT)))),
-                Named.of("document", it -> it.document("x").update(root -> root.at("flight").assign(FLIGHT))),
+                Named.of(
+                        "document",
+                        it -> it.document("x").update(root -> root.at("flight").assign(FLIGHT))),
                 Named.of("object in pieces", it -> {
                     it.set("x").addAll(IntStream.range(0, 20_000).boxed().toList());
                     it.set("x").add(FLIGHT);

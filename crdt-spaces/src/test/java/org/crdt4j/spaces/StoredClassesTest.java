@@ -202,7 +202,7 @@ final class StoredClassesTest {
         for (Codec codec : List.of(RELEASED, Codec.standard())) {
             Space space = open(codec).space("trips");
             assertThrows(IncompatibleTypeException.class, () -> space.importFrom(file));
-            assertEquals(List.of(), space.names("").toList());
+            assertEquals(List.of(), space.names("", "", 10));
         }
         assertEquals(List.of(), store.list("", "", 1));
     }

@@ -42,12 +42,14 @@ final class ClassesRow {
         }
         ClassLayouts layouts = ClassLayouts.NONE;
         try {
-            for (Object element : Codec.standard().decode(Elements.format(), row.content()).all()) {
+            for (Object element :
+                    Codec.standard().decode(Elements.format(), row.content()).all()) {
                 layouts = layouts.with(ClassLayouts.parse(Base64.getDecoder().decode(String.valueOf(element))));
             }
         } catch (CrdtException | IllegalArgumentException damage) {
             throw new CorruptDataException(
-                    "the export has a description of classes that is damaged, or was written by a newer version", damage);
+                    "the export has a description of classes that is damaged, or was written by a newer version",
+                    damage);
         }
         return layouts;
     }

@@ -55,7 +55,9 @@ public record Profile(long tag, Set<Capability> capabilities, List<ClassLayout> 
                     }
                 }
                 if (code == Capability.CLASSES.code) {
-                    classes = Codec.standard().decode(ClassLayouts.WIRE, parameter).all();
+                    classes = Codec.standard()
+                            .decode(ClassLayouts.WIRE, parameter)
+                            .all();
                 }
             }
             return new Profile(tag, known, classes);

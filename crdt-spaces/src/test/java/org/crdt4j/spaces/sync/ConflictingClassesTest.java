@@ -88,7 +88,8 @@ final class ConflictingClassesTest {
 
     private static void assertConflict(Spaces app) {
         CompletionException failure = assertThrows(CompletionException.class, () -> synced(app));
-        SyncReason reason = assertInstanceOf(SyncException.class, failure.getCause()).reason();
+        SyncReason reason =
+                assertInstanceOf(SyncException.class, failure.getCause()).reason();
         assertEquals(SyncReason.Kind.CONFLICTING_CLASSES, reason.kind());
         assertTrue(reason.message().contains("Flight[from, to] at the server"), reason::message);
     }
@@ -101,11 +102,11 @@ final class ConflictingClassesTest {
         wrong.space(TRIPS).register("back").assign(new Swapped("DUB", "MAD"));
         assertConflict(wrong);
         assertConflict(wrong);
-        assertEquals(List.of("back"), wrong.space(TRIPS).names("").toList());
+        assertEquals(List.of("back"), wrong.space(TRIPS).names("", "", 10));
         assertTrue(wrong.space(TRIPS).sync().status().hasUnsent());
 
         Space other = synced(app(RELEASED, new MemoryStore(), new Cable(server.endpoint())));
-        assertEquals(List.of("out"), other.names("").toList());
+        assertEquals(List.of("out"), other.names("", "", 10));
         assertEquals(Optional.of(FLIGHT), other.register("out").value());
         assertArrayEquals(description, database.mark(Secrets.SPACE, "classes"));
     }
@@ -190,7 +191,7 @@ final class ConflictingClassesTest {
         synced(wrong);
         serverWithFlight();
         assertConflict(wrong);
-        assertEquals(List.of(), wrong.space(TRIPS).names("").toList());
+        assertEquals(List.of(), wrong.space(TRIPS).names("", "", 10));
     }
 
     @Test
@@ -202,6 +203,6 @@ final class ConflictingClassesTest {
         assertEquals(
                 List.of(),
                 synced(app(SWAPPED, new MemoryStore(), new Cable(server.endpoint())))
-                        .names("").toList());
+                        .names("", "", 10));
     }
 }

@@ -178,7 +178,8 @@ final class LogReader {
 
     private byte @Nullable [] searchState(Predicate<ConsumerRecord<byte[], byte[]>> isWanted) {
         read(states, 0, -1);
-        long first = Objects.requireNonNull(consumer.beginningOffsets(List.of(states)).get(states));
+        long first = Objects.requireNonNull(
+                consumer.beginningOffsets(List.of(states)).get(states));
         long end = end(consumer, states);
         List<byte[]> found = new ArrayList<>();
         for (long window = FIRST_WINDOW; found.isEmpty() && end > first; window *= WINDOW_GROWTH) {

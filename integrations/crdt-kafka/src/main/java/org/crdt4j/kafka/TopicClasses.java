@@ -81,7 +81,8 @@ final class TopicClasses {
     }
 
     private ClassLayouts read() {
-        byte[] bytes = clients.reading(reader -> new LogReader(reader, layout, PARTITION).newestState(TopicClasses::isDescription));
+        byte[] bytes = clients.reading(
+                reader -> new LogReader(reader, layout, PARTITION).newestState(TopicClasses::isDescription));
         return bytes == null ? ClassLayouts.NONE : ClassLayouts.parse(bytes);
     }
 
