@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.EnumHistory;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +64,30 @@ final class ValuesTest {
 
         System.out.println(madrid.map("customers").get(1)); // Optional[Customer[email=, name=Ann, town=Cork]]
         System.out.println(dublin.map("customers").get(2)); // Optional[FirstCustomer[name=Bob, age=0, city=Vigo]]
+    }
+
+    // snippet: values-document-history
+    // released first: record Job(String site, State state), with the states OPEN and DONE
+    enum State {
+        OPEN,
+        COMPLETED
+    }
+
+    record Job(String location, State state) {}
+
+    static final Codec SECOND_VERSION = Codec.builder()
+            .register(Job.class, 100, ClassHistory.start("site", "state").renamed("site", "location"))
+            .register(State.class, 101, EnumHistory.start().renamed("DONE", State.COMPLETED))
+            .build();
+    // end
+
+    @Test
+    void document_keepsTheFirstNames() {
+        var job = Replica.builder("eu").codec(SECOND_VERSION).open().document("job");
+        job.write(new Job("Cork", State.COMPLETED));
+
+        assertEquals(Map.of("site", "Cork", "state", "DONE"), job.toMap());
+        assertEquals(new Job("Cork", State.COMPLETED), job.read(Job.class));
     }
 
     @Test
