@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Two connections to a file of SQLite, so that a read does not wait for a commit to reach the disk. */
 final class FileConnections implements Connections {
-    private static final int BUSY_MILLIS = 30_000;
+    static final int BUSY_MILLIS = 30_000;
     private static final int SQLITE_BUSY = 5;
 
     private final String url;
@@ -58,6 +58,7 @@ final class FileConnections implements Connections {
         long start = System.nanoTime();
         while (true) {
             try {
+                FreePages.prepare(session);
                 session.execute("pragma journal_mode = wal");
                 break;
             } catch (SQLException failure) {

@@ -100,7 +100,10 @@ public final class JdbcStore implements Store {
         } catch (SQLException failure) {
             throw Failures.of(action, failure);
         }
-        return call(action, ready -> this);
+        return call(action, ready -> {
+            ready.shrink();
+            return this;
+        });
     }
 
     @Override
@@ -166,7 +169,7 @@ public final class JdbcStore implements Store {
         Store.checkName(space);
         long tag = JdbcLease.RANDOM.nextLong();
         Head head = call("delete a space", ready -> {
-            Head deleted = ready.transaction(session -> Logs.delete(session, space, tag));
+            Head deleted = ready.delete(space, tag);
             ready.announceDeletion(space, tag);
             return deleted;
         });

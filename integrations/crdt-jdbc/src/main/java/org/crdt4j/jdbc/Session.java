@@ -67,6 +67,13 @@ final class Session implements AutoCloseable {
         }
     }
 
+    /** Runs a statement of SQLite that does its work in steps. {@link #execute} would stop after the first step. */
+    void executeAllSteps(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.executeUpdate(sql);
+        }
+    }
+
     int update(String sql, @Nullable Object... values) throws SQLException {
         PreparedStatement statement = prepared(sql, values);
         int count = statement.executeUpdate();
@@ -149,11 +156,12 @@ final class Session implements AutoCloseable {
         return statement;
     }
 
-    /** Closes the statements, but not the connection. */
+    /** Closes the statements, but not the connection. A later use prepares them again. */
     @Override
     public void close() throws SQLException {
         for (PreparedStatement statement : statements.values()) {
             statement.close();
         }
+        statements.clear();
     }
 }

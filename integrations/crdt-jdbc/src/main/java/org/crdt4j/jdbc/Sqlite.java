@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.crdt4j.spaces.store.Store.Append;
 import org.crdt4j.spaces.store.Store.Change;
 import org.crdt4j.spaces.store.Store.Head;
@@ -32,8 +33,12 @@ final class Sqlite implements Dialect {
 
     private final @Nullable LeaseLocks locks;
 
+    /** Null if the file is the application's, whose settings are not ours to change. Guarded by the lock for writing. */
+    private final @Nullable FreePages freePages;
+
     Sqlite(Connections connections, Session session) throws SQLException {
         this.connections = connections;
+        freePages = connections instanceof FileConnections ? new FreePages(connections) : null;
         String name = session.text("select file from pragma_database_list where name = 'main'");
         file = name.isEmpty() ? null : Path.of(name);
         locks = file == null ? null : new LeaseLocks(Path.of(name + "-leases"));
@@ -53,10 +58,34 @@ final class Sqlite implements Dialect {
     public <R extends @Nullable Object> R transaction(Session.Work<R> work) throws SQLException {
         writing.lock();
         try {
+            withFreePages(FreePages::catchUp);
             return connections.use(true, session -> session.transaction("begin immediate", work));
         } finally {
             writing.unlock();
         }
+    }
+
+    private void withFreePages(Consumer<FreePages> work) {
+        if (freePages != null) {
+            writing.lock();
+            try {
+                work.accept(freePages);
+            } finally {
+                writing.unlock();
+            }
+        }
+    }
+
+    @Override
+    public Head delete(String space, long tag) throws SQLException {
+        Head head = Dialect.super.delete(space, tag);
+        withFreePages(FreePages::erase);
+        return head;
+    }
+
+    @Override
+    public void shrink() {
+        withFreePages(FreePages::release);
     }
 
     @Override
@@ -184,7 +213,7 @@ final class Sqlite implements Dialect {
 
     @Override
     public boolean snapshot(String space, Head head, byte[] data) throws SQLException {
-        return transaction(session -> {
+        boolean isSaved = transaction(session -> {
             int found = session.update(
                     "update crdt_space set snapshot_pos = ?3 where space = ?1 and generation = ?2 and ((pos = ?3 and tag = ?4)"
                             + " or ?4 = (select tag from crdt_change where space = ?1 and pos = ?3))",
@@ -202,6 +231,8 @@ final class Sqlite implements Dialect {
             }
             return found == 1;
         });
+        shrink();
+        return isSaved;
     }
 
     @Override
