@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
@@ -582,19 +583,28 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         if (automation.ridesOnDeltas()) {
             compaction().advance();
         }
-        return replicaLock.changing(() -> deltasUnderLock(seen));
-    }
-
-    List<byte[]> deltasUnderLock(VersionVector seen) {
-        return messagesUnderLock(seen, Replies::deltas);
+        return replicaLock.changing(() -> messagesUnderLock(seen, Replies::deltas));
     }
 
     private List<byte[]> messagesUnderLock(
             VersionVector seen, BiFunction<Replies, VersionVector, Iterator<byte[]>> form) {
+        return messagesUnderLock(seen, form, bytes -> true).orElseThrow();
+    }
+
+    Optional<List<byte[]>> messagesUnderLock(
+            VersionVector seen, BiFunction<Replies, VersionVector, Iterator<byte[]>> form, LongPredicate fits) {
         List<byte[]> messages = new ArrayList<>();
-        form.apply(protocol().replies, prepare(seen)).forEachRemaining(messages::add);
+        long bytes = 0;
+        for (Iterator<byte[]> answer = form.apply(protocol().replies, prepare(seen)); answer.hasNext(); ) {
+            byte[] message = answer.next();
+            messages.add(message);
+            bytes += message.length;
+            if (!fits.test(bytes)) {
+                return Optional.empty();
+            }
+        }
         messages.addAll(protocol().refusedHere.noticesFor(seen));
-        return messages;
+        return Optional.of(messages);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.Spliterators;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,10 +32,12 @@ import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.RowFilter;
+import org.crdt4j.replica.message.StableForm;
 import org.crdt4j.replica.past.Restoring;
 import org.crdt4j.replica.rights.Reclaiming;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.crdt4j.replica.upload.PushJoin;
 import org.crdt4j.replica.upload.UploadCheck;
@@ -212,6 +215,24 @@ public final class ReplicaLog {
                 return replica.objects.finishUpdate();
             });
         }
+    }
+
+    /** Returns the events whose traces may be dropped, because the application has chosen to forget and they are old enough. */
+    public VersionVector forgottenEvents() {
+        return lock.reading(() -> state.forgotten().events());
+    }
+
+    /**
+     * Lets empty objects stay beyond the retention, so that a peer which has missed their deletion gets only them instead of all objects.
+     * Those with only {@linkplain #forgottenEvents forgotten events} are dropped all the same.
+     *
+     * @param most if more are past the retention, all of them are dropped
+     */
+    public void keepEmptyObjects(int most) {
+        lock.reading(() -> {
+            state.keepEmptyObjects(most);
+            return true;
+        });
     }
 
     /** Logs a warning if traces of removed data are kept, and outweigh the live data many times; returns whether it did. Visits all data. */
@@ -407,10 +428,35 @@ public final class ReplicaLog {
 
     /** Returns {@link Replica#deltasSince} and the version of the same moment. */
     public Download download(VersionVector seen) {
+        return download(seen, bytes -> true).orElseThrow();
+    }
+
+    /**
+     * Like the other form, but gives up if the messages grow too large.
+     *
+     * @param fits is asked after each message, under the lock, with the size of all messages so far
+     */
+    public Optional<Download> download(VersionVector seen, LongPredicate fits) {
         return lock.changing(() -> {
-            List<byte[]> messages = seen.covers(state.version()) ? List.of() : replica.deltasUnderLock(seen);
-            return new Download(messages, state.version());
+            Optional<List<byte[]>> messages = seen.covers(state.version())
+                    ? Optional.of(List.of())
+                    : replica.messagesUnderLock(seen, Replies::deltas, fits);
+            return messages.map(all -> new Download(all, state.version()));
         });
+    }
+
+    /**
+     * Passes on the messages of a download in a form whose bytes stay the same in later downloads, as far as the objects do. Takes no lock.
+     *
+     * @param parts gets the parts of that form, in order
+     */
+    public void toStableForm(Iterator<byte[]> messages, Consumer<byte[]> parts) {
+        StableForm.write(messages, state.codec(), parts);
+    }
+
+    /** Returns the messages that {@link #toStableForm} was given. Takes no lock. */
+    public List<byte[]> fromStableForm(Iterator<byte[]> parts) {
+        return StableForm.read(parts, state.codec());
     }
 
     private List<byte[]> checked(List<byte[]> messages, Predicate<ReplicaId> mayWrite) {

@@ -159,6 +159,16 @@ final class Engine {
         }
 
         @Override
+        public void snapshotIsNeeded(String space) {
+            snapshots.require(space);
+        }
+
+        @Override
+        public boolean servesClients() {
+            return servesClients;
+        }
+
+        @Override
         public void replaced(String space, Replica before, Replica after) {
             listening.getOrDefault(space, List.of()).stream()
                     .distinct()

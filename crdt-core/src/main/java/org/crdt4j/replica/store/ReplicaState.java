@@ -38,6 +38,7 @@ public final class ReplicaState {
     private final ValueChecks valueChecks = new ValueChecks();
 
     private boolean hasNewOwnTimes;
+    private int keptEmptyObjects;
 
     /* null until a replica forgets by age; most never do */
     private @Nullable Milestones milestones;
@@ -112,7 +113,7 @@ public final class ReplicaState {
     }
 
     /** Returns how far the traces of removed data may have been dropped by their age. */
-    Forgotten forgotten() {
+    public Forgotten forgotten() {
         return milestones == null ? Forgotten.NOTHING : milestones.forgotten();
     }
 
@@ -238,6 +239,11 @@ public final class ReplicaState {
         }
     }
 
+    /** Lets empty objects stay beyond the retention while there are at most this many, unless their removal is old enough to be forgotten. */
+    public void keepEmptyObjects(int most) {
+        keptEmptyObjects = most;
+    }
+
     /**
      * Drops the objects that are complete here and have been empty long enough; returns them. Deleted operation-based ones are packed
      * instead. Visits no others.
@@ -250,6 +256,12 @@ public final class ReplicaState {
                         && received.covers(entry.clock().snapshot())
                         && entry.floor().isEmpty())
                 .toList();
+        if (dropped.size() <= keptEmptyObjects) {
+            VersionVector old = forgotten().events();
+            dropped = dropped.stream()
+                    .filter(entry -> old.covers(entry.clock().vector()))
+                    .toList();
+        }
         for (ObjectEntry<?, ?, ?> entry : dropped) {
             objects.remove(entry);
             VersionVector last = entry.clock().vector();

@@ -117,6 +117,9 @@ public final class LoadedSpace extends Cached {
     private final AtomicInteger hints = new AtomicInteger();
     private volatile int hintsRead;
 
+    /* whether the changes of the server that wait for their commit have declared more traces as forgotten */
+    private volatile boolean hasForgottenMore;
+
     private volatile boolean isSucceeded;
     private volatile boolean hasLostConfirmedChanges;
     private volatile @Nullable Dropping dropping;
@@ -273,6 +276,15 @@ public final class LoadedSpace extends Cached {
         }
     }
 
+    /** Drops the objects that have been empty for the retention, except for those that clients may still have to hear of. */
+    void dropEmptyObjects() {
+        long heap = heapBytes();
+        if (wiring.servesClients()) {
+            ReplicaLog.of(replica).keepEmptyObjects(KeptDeletions.limit(heap));
+        }
+        byte[] unused = replica.digest();
+    }
+
     /* Missing changes, as on a client, may have renewed an object. */
     private boolean hasAllChanges() {
         return !isBehind && !isStale() && !settings.isClient();
@@ -294,7 +306,9 @@ public final class LoadedSpace extends Cached {
         AtomicReference<@Nullable String> problem = new AtomicReference<>();
         grow(unconfirmed.receive(SERVER, log -> {
             log.addAll(messages);
+            VersionVector forgotten = ReplicaLog.of(replica).forgottenEvents();
             problem.set(Replay.apply(replica, messages));
+            hasForgottenMore = !forgotten.covers(ReplicaLog.of(replica).forgottenEvents());
         }));
         return problem.get();
     }
@@ -459,6 +473,10 @@ public final class LoadedSpace extends Cached {
             events.endCommit();
         }
         snapshotIfDue(); // before the confirmation, since closing waits only for the snapshots that are due by then
+        if (hasForgottenMore && batch.runs().stream().anyMatch(run -> SERVER.equals(run.author()))) {
+            hasForgottenMore = false;
+            wiring.snapshotIsNeeded(name);
+        }
         unconfirmed.confirm(batch);
         account();
         return follows;

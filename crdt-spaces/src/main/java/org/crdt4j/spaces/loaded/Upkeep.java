@@ -126,9 +126,8 @@ public final class Upkeep {
     private static void maintain(LoadedSpace loaded, boolean isThorough) {
         loaded.expire();
         if (isThorough) {
-            byte[] unused = loaded.replica().digest();
+            loaded.dropEmptyObjects();
             loaded.replica().trim();
-            long unusedBytes = loaded.heapBytes();
         }
         loaded.measureIfDue();
     }

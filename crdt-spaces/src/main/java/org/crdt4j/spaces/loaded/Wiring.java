@@ -29,6 +29,12 @@ public interface Wiring {
     /** Reports that the log of a space is long enough for a snapshot. */
     void snapshotIsDue(String space);
 
+    /** Reports that the log of a device has traces that are to be forgotten, so that it needs a snapshot however short it is. */
+    void snapshotIsNeeded(String space);
+
+    /** Returns whether this process has an endpoint for clients. */
+    boolean servesClients();
+
     /** Reports that a space was loaded again in place of a stale copy, so that listeners can move. May be repeated. */
     void replaced(String space, Replica before, Replica after);
 

@@ -2,12 +2,12 @@
 package org.crdt4j.spaces.snapshot;
 
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Settings;
@@ -37,9 +37,11 @@ public final class Copies {
     List<byte[]> stateOf(String space, LogRead whole, Consumer<Replica> compaction) {
         List<byte[]> state;
         VersionVector version;
-        /* The copy lives for a moment only, so it could never wait out a retention. A client has to tell its server of removals. */
-        Duration retention = settings.isClient() ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO;
-        try (Replica copy = settings.replica(space).retention(retention).open()) {
+        /* The copy lives for a moment only, so it could never wait out a retention. */
+        try (Replica copy = settings.replica(space).retention(Duration.ZERO).open()) {
+            if (settings.isClient()) { // it has to tell its server of removals, also after the database was restored
+                ReplicaLog.of(copy).keepEmptyObjects(Integer.MAX_VALUE);
+            }
             fill(copy, space, whole);
             compaction.accept(copy);
             byte[] unused = copy.digest(); // drops the empty objects

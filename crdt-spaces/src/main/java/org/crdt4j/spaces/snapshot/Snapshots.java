@@ -2,6 +2,8 @@
 package org.crdt4j.spaces.snapshot;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.replica.Replica;
@@ -9,6 +11,7 @@ import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Takeovers;
+import org.crdt4j.spaces.loaded.KeptDeletions;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
@@ -34,6 +37,7 @@ public final class Snapshots {
     private final Archive archive;
     private final Diagnostics diagnostics;
     private final Jobs jobs;
+    private final Set<String> required = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasWarnedOfTraces = new AtomicBoolean();
 
     public Snapshots(
@@ -55,15 +59,22 @@ public final class Snapshots {
         jobs.request(space);
     }
 
+    /** Like {@link #request}, however short the log is. */
+    public void require(String space) {
+        required.add(space);
+        request(space);
+    }
+
     private void make(String space) {
+        boolean isRequired = required.remove(space);
         forget(space);
         LoadedSpace loaded = spaces.cache.peek(space);
         long tail = loaded == null ? 0 : loaded.tail();
         LogRead whole = new LogRead(store, space, 0);
         long bytes = whole.snapshotBytes;
-        if (LogTail.isWorthASnapshot(whole)) {
+        if (LogTail.isWorthASnapshot(whole) || (isRequired && whole.changes > 0)) {
             LogRead source = fromMemory(space, whole);
-            List<byte[]> state = copies.stateOf(space, source, this::dropOldTraces);
+            List<byte[]> state = copies.stateOf(space, source, copy -> compact(space, copy));
             if (archive.snapshot(store, space, source.head, Entries.pack(state))) {
                 Takeovers.prune(store, space, whole.head.generation());
                 diagnostics.snapshots.increment();
@@ -87,9 +98,12 @@ public final class Snapshots {
         }
     }
 
-    private void dropOldTraces(Replica copy) {
+    private void compact(String space, Replica copy) {
         ReplicaLog log = ReplicaLog.of(copy);
         log.forget(false);
+        if (ClientsMark.isSet(store, space)) {
+            log.keepEmptyObjects(KeptDeletions.limit(log.heap()));
+        }
         if (!hasWarnedOfTraces.get() && log.warnOfTraces()) {
             hasWarnedOfTraces.set(true);
         }
