@@ -119,6 +119,12 @@ public final class Space extends RoutedObjects {
         engine.spaces.reader.refresh(name);
     }
 
+    /** {@return whether the store has a change of this space that this process cannot apply} */
+    @InternalApi
+    public boolean isBehind() {
+        return use(LoadedSpace::isBehind);
+    }
+
     /** {@return a token of everything that has been read or written here in this space} Another process can {@link #await} it. */
     public ReadToken readToken() {
         return use(LoadedSpace::readToken);

@@ -32,11 +32,16 @@ final class BorrowedConnection implements AutoCloseable {
     }
 
     static BorrowedConnection from(DataSource pool) throws SQLException {
+        return from(pool, DEFAULT_TIMEOUT_MILLIS);
+    }
+
+    /** Borrows a connection, and gives it a network timeout if the pool has none. */
+    static BorrowedConnection from(DataSource pool, int timeoutMillis) throws SQLException {
         Connection connection = pool.getConnection();
         try {
             int timeout = connection.getNetworkTimeout();
             if (timeout == 0) {
-                connection.setNetworkTimeout(Runnable::run, DEFAULT_TIMEOUT_MILLIS);
+                connection.setNetworkTimeout(Runnable::run, timeoutMillis);
             }
             return new BorrowedConnection(connection, timeout);
         } catch (SQLFeatureNotSupportedException noNetwork) {

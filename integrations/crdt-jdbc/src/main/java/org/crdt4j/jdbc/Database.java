@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -18,7 +20,22 @@ public enum Database {
 
     /** Returns the SQL that creates the tables, for a migration of Flyway or Liquibase. */
     public String schema() {
-        String resource = name().toLowerCase(Locale.ROOT) + "/V1__crdt4j.sql";
+        return resource(name().toLowerCase(Locale.ROOT) + "/V1__crdt4j.sql");
+    }
+
+    /** Returns the kind of the database in which a follower keeps its progress. */
+    static Database of(Connection connection) throws SQLException {
+        String product = connection.getMetaData().getDatabaseProductName();
+        return switch (product) {
+            case "PostgreSQL" -> POSTGRESQL;
+            case "SQLite" -> SQLITE;
+            default ->
+                throw new IllegalStateException("a follower works with PostgreSQL and SQLite, but the database is "
+                        + product + ": call Spaces.changes in a loop of your own");
+        };
+    }
+
+    static String resource(String resource) {
         try (InputStream in = Objects.requireNonNull(Database.class.getResourceAsStream(resource), resource)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException failure) {

@@ -26,6 +26,8 @@ final class Postgres implements Dialect {
     private static final String OWN_SCHEMA_COMMENT =
             "crdt4j: the spaces of the applications whose current schema this is";
 
+    static final String LOCK_SCHEMA = "select pg_advisory_xact_lock(x'63726474346a'::bigint)"; // "crdt4j"
+
     static final String NOW = "(date_part('epoch', clock_timestamp()) * 1000)::bigint";
 
     /** A condition that is true on a primary. On a standby it fails as a write does, because a standby gives out no transaction ids. */
@@ -188,7 +190,7 @@ final class Postgres implements Dialect {
 
     @Override
     public void lockSchema(Session session) throws SQLException {
-        session.execute("select pg_advisory_xact_lock(x'63726474346a'::bigint)"); // "crdt4j"
+        session.execute(LOCK_SCHEMA);
     }
 
     @Override

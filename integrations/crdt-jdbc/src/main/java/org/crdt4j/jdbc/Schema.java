@@ -15,8 +15,7 @@ final class Schema {
         if (!dialect.read(dialect::needsTables)) {
             return;
         }
-        String script = dialect.database().schema().replaceAll("(?m)^--.*$", "").strip();
-        List<String> statements = List.of(script.split(";"));
+        List<String> statements = statementsOf(dialect.database().schema());
         dialect.transaction(session -> {
             dialect.lockSchema(session);
             if (!dialect.needsTables(session)) {
@@ -35,6 +34,10 @@ final class Schema {
             dialect.createdTables(session);
             return true;
         });
+    }
+
+    static List<String> statementsOf(String script) {
+        return List.of(script.replaceAll("(?m)^--.*$", "").strip().split(";"));
     }
 
     static void check(Dialect dialect) throws SQLException {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** SQLite. It has one writer at a time and no round trips, so each write is a transaction of plain statements. */
 final class Sqlite implements Dialect {
-    private static final String NOW = "cast(round((julianday('now') - 2440587.5) * 86400000) as integer)";
+    static final String NOW = "cast(round((julianday('now') - 2440587.5) * 86400000) as integer)";
     private static final String HEAD = "select generation, pos, tag from crdt_space where space = ?";
     private static final String PUT_MARK = "insert or replace into crdt_mark (space, name, data) values (?, ?, ?)";
 

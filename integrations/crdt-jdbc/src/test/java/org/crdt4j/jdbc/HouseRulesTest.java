@@ -25,6 +25,8 @@ final class HouseRulesTest {
 
     @ArchTest
     static final ArchRule storesKnowNothingOfTypes = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(SpaceFollower|Following)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.crdt4j.spaces", "org.crdt4j.replica..", "org.crdt4j.codec..");

@@ -21,7 +21,13 @@ import org.springframework.context.annotation.Import;
             "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
         })
 @EnableConfigurationProperties(CrdtProperties.class)
-@Import({ReplicaConfiguration.class, SpacesConfiguration.class, CacheConfiguration.class, EndpointsConfiguration.class})
+@Import({
+    ReplicaConfiguration.class,
+    SpacesConfiguration.class,
+    FollowersConfiguration.class,
+    CacheConfiguration.class,
+    EndpointsConfiguration.class
+})
 public final class CrdtAutoConfiguration {
 
     CrdtAutoConfiguration() {}

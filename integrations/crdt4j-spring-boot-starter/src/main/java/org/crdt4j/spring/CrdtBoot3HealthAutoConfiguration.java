@@ -56,6 +56,12 @@ class CrdtBoot3HealthAutoConfiguration {
         return new Indicator(() -> HealthReport.of(spaces.getObject()));
     }
 
+    @Bean
+    @ConditionalOnBean(SpaceFollowers.class)
+    static Indicator crdt4jFollowersHealthIndicator(ObjectProvider<SpaceFollowers> followers) {
+        return new Indicator(() -> HealthReport.of(followers.getObject()));
+    }
+
     record Indicator(Supplier<HealthReport> reports) implements FactoryBean<Object>, InvocationHandler {
 
         @Override

@@ -13,7 +13,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
-/** The health entries {@code crdt4j} of the replica and {@code crdt4jSpaces}, in Spring Boot 4. */
+/** The health entries {@code crdt4j} of the replica, {@code crdt4jSpaces} and {@code crdt4jFollowers}, in Spring Boot 4. */
 @AutoConfiguration(after = CrdtAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)
 @ConditionalOnEnabledHealthIndicator("crdt4j")
@@ -29,6 +29,12 @@ class CrdtHealthAutoConfiguration {
     @ConditionalOnBean(Spaces.class)
     HealthIndicator crdt4jSpacesHealthIndicator(Spaces spaces) {
         return () -> health(HealthReport.of(spaces));
+    }
+
+    @Bean
+    @ConditionalOnBean(SpaceFollowers.class)
+    HealthIndicator crdt4jFollowersHealthIndicator(SpaceFollowers followers) {
+        return () -> health(HealthReport.of(followers));
     }
 
     private static Health health(HealthReport report) {

@@ -35,4 +35,10 @@ class CrdtMetricsAutoConfiguration {
     MeterBinder crdt4jClientsMetrics(List<SpaceEndpoint> endpoints) {
         return new EndpointMeters(endpoints);
     }
+
+    @Bean
+    @ConditionalOnBean(SpaceFollowers.class)
+    MeterBinder crdt4jFollowerMetrics(SpaceFollowers followers) {
+        return new FollowerMeters(followers);
+    }
 }

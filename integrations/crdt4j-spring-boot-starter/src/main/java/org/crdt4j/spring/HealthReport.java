@@ -4,11 +4,13 @@ package org.crdt4j.spring;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.crdt4j.jdbc.SpaceFollower;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaStats;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesStats;
+import org.crdt4j.spaces.store.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param details figures for people
  */
 record HealthReport(boolean isUp, Map<String, Object> details) {
+
+    private static final long MAX_FOLLOWER_DELAY_SECONDS = 300;
 
     /** Down only if a restart is the remedy: the storage has failed. Without peers a replica can still be read and changed. */
     static HealthReport of(Replica replica, @Nullable GossipNode node) {
@@ -36,6 +40,26 @@ record HealthReport(boolean isUp, Map<String, Object> details) {
         Optional<String> failure = replica.storageFailure();
         failure.ifPresent(reason -> details.put("storageFailure", reason));
         return new HealthReport(failure.isEmpty(), details);
+    }
+
+    /** Down while a follower cannot reach its database, or a space has waited for it for minutes. */
+    static HealthReport of(SpaceFollowers followers) {
+        boolean isUp = true;
+        Map<String, Object> details = new LinkedHashMap<>();
+        for (SpaceFollower follower : followers.started()) {
+            try {
+                SpaceFollower.Lag lag = follower.lag();
+                long seconds = lag.delay().toSeconds();
+                isUp &= seconds <= MAX_FOLLOWER_DELAY_SECONDS;
+                details.put(
+                        follower.name(),
+                        Map.of("waiting", lag.waiting(), "failing", lag.failing(), "delaySeconds", seconds));
+            } catch (StoreException failure) {
+                isUp = false;
+                details.put(follower.name(), Map.of("error", String.valueOf(failure.getMessage())));
+            }
+        }
+        return new HealthReport(isUp, details);
     }
 
     /** Down while changes are not stored, or stored ones cannot be read here. */

@@ -147,6 +147,7 @@ public final class Link implements SocketConnection {
             try {
                 wire.write(next);
             } catch (RuntimeException closedMeanwhile) {
+                Links.LOG.log(Level.DEBUG, "a socket is closed because it cannot be written", closedMeanwhile);
                 lost();
             }
         } else if (endsWhenWritten) {

@@ -164,6 +164,7 @@ final class Receiver {
         try {
             part.next.run();
         } catch (RuntimeException closedMeanwhile) {
+            Links.LOG.log(Level.DEBUG, "a socket is closed because it cannot be read", closedMeanwhile);
             link.lost();
         }
     }

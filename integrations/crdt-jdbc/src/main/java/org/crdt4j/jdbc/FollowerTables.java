@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** The rows of one follower: its position in the feed, and the spaces that wait for it. Each method runs in the caller's transaction. */
+final class FollowerTables {
+
+    /** A space that waits, and how often its handler has failed in a row. */
+    record Waiting(String space, int failures) {}
+
+    private static final int MAX_FAILURE_LENGTH = 1_000;
+
+    private final String name;
+    private final boolean isPostgres;
+    private final String now;
+
+    FollowerTables(String name, Database database) {
+        this.name = name;
+        isPostgres = database == Database.POSTGRESQL;
+        now = isPostgres ? Postgres.NOW : Sqlite.NOW;
+    }
+
+    /** Returns whether an open transaction keeps all other connections from writing. */
+    boolean locksWholeDatabase() {
+        return !isPostgres;
+    }
+
+    /** Prepares a transaction that has just begun. The timeout ends it if its process vanishes, which would otherwise keep the lock. */
+    void begin(Session session, Duration timeout) throws SQLException {
+        if (isPostgres) {
+            session.execute("set transaction isolation level read committed;"
+                    + " set local idle_in_transaction_session_timeout = " + timeout.toMillis());
+        }
+    }
+
+    /** Creates the tables if they are missing. */
+    void create(Session session) throws SQLException {
+        if (isPostgres) {
+            session.execute(Postgres.LOCK_SCHEMA);
+        }
+        if (!isPostgres || !postgresHasTables(session)) {
+            for (String statement : Schema.statementsOf(SpaceFollower.schema())) {
+                session.execute(statement.replaceFirst("create (table|index)", "$0 if not exists"));
+            }
+        }
+    }
+
+    /** Adds the row of the follower if it is missing, and returns the prefix that is stored for it. */
+    String register(Session session, String prefix) throws SQLException {
+        session.update("insert into crdt_follower values (?, ?, 0) on conflict (name) do nothing", name, prefix);
+        return session.query("select prefix from crdt_follower where name = ?", row -> row.getString(1), name)
+                .get(0);
+    }
+
+    /* As for spaces, tables later in the search path count only for a user who cannot create any. */
+    private static boolean postgresHasTables(Session session) throws SQLException {
+        String sql = "select 1 from pg_tables where tablename = 'crdt_follower' and (schemaname = current_schema()"
+                + " or schemaname = any (current_schemas(false)) and not has_schema_privilege(current_schema(), 'create'))";
+        return !session.query(sql, row -> true).isEmpty();
+    }
+
+    /** Takes the lock of the follower until the transaction ends. Returns false if another process has it and the caller does not wait. */
+    boolean lock(Session session, boolean waits) throws SQLException {
+        if (!isPostgres) {
+            return session.update("update crdt_follower set feed = feed where name = ?", name) == 1;
+        }
+        String sql = "select 1 from crdt_follower where name = ? for update" + (waits ? "" : " skip locked");
+        return !session.query(sql, row -> true, name).isEmpty();
+    }
+
+    long position(Session session) throws SQLException {
+        return session.query("select feed from crdt_follower where name = ?", row -> row.getLong(1), name).stream()
+                .findFirst()
+                .orElseThrow(() -> new SQLException("its row of the table crdt_follower was deleted"));
+    }
+
+    /** Moves the position, and lets the spaces wait that have changed in between. Does nothing if another process has moved it. */
+    void advance(Session session, long from, long to, Collection<String> spaces) throws SQLException {
+        if (session.update("update crdt_follower set feed = ? where name = ? and feed = ?", to, name, from) == 0) {
+            return;
+        }
+        String sql = "insert into crdt_follower_space as waiting values (?, ?, " + now + ", " + now + ", 0, null)"
+                + " on conflict (follower, space) do update set due = excluded.due where waiting.due > excluded.due";
+        for (String space : spaces) {
+            session.update(sql, name, space);
+        }
+    }
+
+    /** Returns the space whose attempt has been due for longest. */
+    Optional<Waiting> next(Session session) throws SQLException {
+        String sql = "select space, failures from crdt_follower_space where follower = ? and due <= (select " + now
+                + ") order by due limit 1";
+        return session.query(sql, row -> new Waiting(row.getString(1), row.getInt(2)), name).stream()
+                .findFirst();
+    }
+
+    /** Returns whether a space still waits, and no other process has tried it in the meantime. */
+    boolean isUnchanged(Session session, Waiting waiting) throws SQLException {
+        String sql = "select 1 from crdt_follower_space where follower = ? and space = ? and failures = ?";
+        return !session.query(sql, row -> true, name, waiting.space, waiting.failures)
+                .isEmpty();
+    }
+
+    /** Returns the spaces that wait and follow a name, in the order of their names. */
+    List<Waiting> waitingAfter(Session session, String after, int limit) throws SQLException {
+        String sql = "select space, failures from crdt_follower_space where follower = ? and space > ?"
+                + " order by space limit ?";
+        return session.query(sql, row -> new Waiting(row.getString(1), row.getInt(2)), name, after, limit);
+    }
+
+    void handled(Session session, String space) throws SQLException {
+        session.update("delete from crdt_follower_space where follower = ? and space = ?", name, space);
+    }
+
+    void failed(Session session, Waiting waiting, Duration pause, String failure) throws SQLException {
+        String text = failure.substring(0, Math.min(failure.length(), MAX_FAILURE_LENGTH));
+        session.update(
+                "insert into crdt_follower_space values (?, ?, " + now + ", " + now + " + ?, ?, ?)"
+                        + " on conflict (follower, space) do update"
+                        + " set due = excluded.due, failures = excluded.failures, failure = excluded.failure",
+                name,
+                waiting.space,
+                pause.toMillis(),
+                waiting.failures + 1,
+                text.replace('\0', ' '));
+    }
+
+    SpaceFollower.Lag lag(Session session) throws SQLException {
+        String sql = "select count(*), count(failure), coalesce(" + now + " - min(since), 0)"
+                + " from crdt_follower_space where follower = ?";
+        return session.query(
+                        sql,
+                        row -> new SpaceFollower.Lag(
+                                row.getLong(1), row.getLong(2), Duration.ofMillis(Math.max(0, row.getLong(3)))),
+                        name)
+                .get(0);
+    }
+}

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import javax.sql.DataSource;
+
+/** Runs each transaction of a follower on a connection of the application's pool, and gives that back as it came. */
+record PoolTransactions(DataSource pool, Duration timeout) implements SpaceFollower.Transactions {
+
+    @Override
+    public void run(Work work) throws SQLException {
+        try (BorrowedConnection borrowed = BorrowedConnection.from(pool, Math.toIntExact(timeout.toMillis()));
+                Session session = borrowed.openSession()) {
+            Connection connection = session.connection();
+            connection.setAutoCommit(false);
+            try {
+                work.run(connection);
+                connection.commit();
+            } catch (SQLException | RuntimeException | Error failure) {
+                rollBack(connection, failure);
+                throw failure;
+            }
+            connection.setAutoCommit(true);
+        }
+    }
+
+    private static void rollBack(Connection connection, Throwable failure) {
+        try {
+            connection.rollback();
+            connection.setAutoCommit(true);
+        } catch (SQLException broken) {
+            failure.addSuppressed(broken);
+        }
+    }
+}

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.Store;
+
+/**
+ * Calls a handler for each space that has changed, inside an SQL transaction of the application. Use it to keep tables for lists and reports.
+ *
+ * <pre>{@code
+ * SpaceFollower follower = SpaceFollower.builder("cart-sizes", spaces, dataSource)
+ *         .prefix("user/")
+ *         .start((space, connection) -> saveCartSize(connection, space.name(), space.set("cart").size()));
+ * }</pre>
+ *
+ * <p>The follower records its progress in the same transaction, so no change is missed. Start it under the same name in every process: one
+ * of them at a time calls the handler. If the handler fails for a space, that space is tried again later, and the others go on. A new name
+ * begins with all spaces that exist. Thread-safe.
+ */
+public final class SpaceFollower implements AutoCloseable {
+
+    /** What the application does when a space has changed. */
+    @FunctionalInterface
+    public interface Handler {
+        /**
+         * Reads a space as it is now, and writes what follows from it. One call may stand for several changes, and a space may come again
+         * without a visible change. A deleted space is empty.
+         *
+         * @param connection is in a transaction; do not commit, roll back or close it
+         * @throws Exception to roll the transaction back, and to get the space again later
+         */
+        void handle(Space space, Connection connection) throws Exception;
+    }
+
+    /** Runs transactions, for an application whose framework manages them. */
+    @FunctionalInterface
+    public interface Transactions {
+        /** Runs work in a new transaction on the calling thread. It commits if the work returns, and rolls back if the work throws. */
+        void run(Work work) throws SQLException;
+
+        /** The content of a transaction. */
+        @FunctionalInterface
+        interface Work {
+            /** Uses the connection of the transaction. */
+            void run(Connection connection) throws SQLException;
+        }
+    }
+
+    /**
+     * How far a follower is behind, for all its processes together.
+     *
+     * @param waiting about how many spaces have changes that are not handled yet
+     * @param failing for how many of these the handler has failed; the table {@code crdt_follower_space} has their names and exceptions
+     * @param delay how long the oldest of these has waited
+     */
+    public record Lag(long waiting, long failing, Duration delay) {}
+
+    private final String name;
+    private final Following following;
+    private final Duration pollEvery;
+    private final Duration timeout;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final Thread thread;
+
+    private SpaceFollower(Builder builder, Following following) {
+        name = builder.name;
+        pollEvery = builder.pollEvery;
+        timeout = builder.timeout;
+        this.following = following;
+        thread = new Thread(null, this::follow, "crdt4j-follower-" + name, 0, false);
+        thread.setDaemon(true);
+    }
+
+    /**
+     * Returns a builder.
+     *
+     * @param name identifies the follower and its progress in the database
+     * @param database the PostgreSQL or SQLite database that has the application's tables. It need not be that of the spaces
+     */
+    public static Builder builder(String name, Spaces spaces, DataSource database) {
+        Objects.requireNonNull(database, "database");
+        return new Builder(name, spaces, timeout -> new PoolTransactions(database, timeout));
+    }
+
+    /** {@return a builder for a follower that runs in the transactions of a framework} */
+    public static Builder builder(String name, Spaces spaces, Transactions transactions) {
+        Objects.requireNonNull(transactions, "transactions");
+        return new Builder(name, spaces, timeout -> transactions);
+    }
+
+    /** {@return the SQL that creates the tables of followers, for a migration} A follower creates them itself if they are missing. */
+    public static String schema() {
+        return Database.resource("followers.sql");
+    }
+
+    /** {@return the name} */
+    public String name() {
+        return name;
+    }
+
+    /**
+     * Asks the database how far the follower is behind.
+     *
+     * @throws org.crdt4j.spaces.store.StoreException if a database does not answer
+     */
+    public Lag lag() {
+        return following.lag();
+    }
+
+    /**
+     * Handles all changes that are stored now on the calling thread, and returns the lag that is left. Each failing space gets one more attempt.
+     * Call it in a test, or after you have removed the cause of a failure.
+     *
+     * @throws org.crdt4j.spaces.store.StoreException if a database does not answer
+     */
+    public Lag catchUp() {
+        following.catchUp();
+        return lag();
+    }
+
+    /** Stops following in this process, and waits at most for the timeout until a running handler has ended. Close it before the spaces. */
+    @Override
+    public void close() {
+        closing.countDown();
+        try {
+            if (Thread.currentThread() != thread) {
+                thread.join(timeout.toMillis());
+            }
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void follow() {
+        boolean isFailing = false;
+        while (isOpen()) {
+            boolean hasWorked = false;
+            try {
+                hasWorked = following.work(this::isOpen);
+                isFailing = false;
+            } catch (RuntimeException | Error failure) {
+                Level level = isFailing || !isOpen() ? Level.DEBUG : Level.WARNING;
+                Listeners.LOG.log(level, "The follower '" + name + "' cannot work now, and keeps trying.", failure);
+                isFailing = true;
+            }
+            if (!hasWorked) {
+                pause();
+            }
+        }
+    }
+
+    private boolean isOpen() {
+        return closing.getCount() > 0;
+    }
+
+    private void pause() {
+        try {
+            boolean unused = closing.await(pollEvery.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException byAHandler) {
+            Listeners.LOG.log(Level.DEBUG, "The follower '" + name + "' ignores an interrupt.", byAHandler);
+        }
+    }
+
+    /** The settings of a follower. Not thread-safe. */
+    public static final class Builder {
+        private static final Duration LONGEST = Duration.ofDays(1);
+
+        private final String name;
+        private final Spaces spaces;
+        private final Function<Duration, Transactions> transactions;
+        private String prefix = "";
+        private Duration pollEvery = Duration.ofSeconds(1);
+        private Duration timeout = Duration.ofMinutes(1);
+
+        private Builder(String name, Spaces spaces, Function<Duration, Transactions> transactions) {
+            this.name = Store.checkName(Objects.requireNonNull(name, "name"));
+            this.spaces = Objects.requireNonNull(spaces, "spaces");
+            this.transactions = transactions;
+        }
+
+        /** Follows only the spaces whose names begin with a prefix. The default is all spaces. Another prefix needs another name. */
+        public Builder prefix(String value) {
+            prefix = value.isEmpty() ? value : Store.checkName(value);
+            return this;
+        }
+
+        /** Sets how often an idle follower looks for changes. The default is one second. */
+        public Builder pollEvery(Duration value) {
+            pollEvery = check("pollEvery", value);
+            return this;
+        }
+
+        /**
+         * Sets how long a handler may run without a statement, or wait for one. PostgreSQL then ends the transaction, so that a process that
+         * hangs or is cut off does not stop the others. The default is one minute.
+         */
+        public Builder timeout(Duration value) {
+            timeout = check("timeout", value);
+            return this;
+        }
+
+        private static Duration check(String setting, Duration value) {
+            if (value.compareTo(Duration.ofMillis(1)) < 0 || value.compareTo(LONGEST) > 0) {
+                throw new IllegalArgumentException(setting + " must be from a millisecond to a day, not " + value);
+            }
+            return value;
+        }
+
+        /**
+         * Creates the tables of followers if they are missing, and starts the follower on a thread of its own.
+         *
+         * @throws org.crdt4j.spaces.store.StoreException if the database does not answer
+         * @throws IllegalStateException if the name was used with another prefix, or the database is neither PostgreSQL nor SQLite
+         */
+        public SpaceFollower start(Handler handler) {
+            Objects.requireNonNull(handler, "handler");
+            SpaceFollower follower = new SpaceFollower(
+                    this, new Following(name, prefix, timeout, spaces, transactions.apply(timeout), handler));
+            follower.thread.start();
+            return follower;
+        }
+    }
+}

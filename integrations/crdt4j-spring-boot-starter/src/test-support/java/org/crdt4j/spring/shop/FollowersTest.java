@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring.shop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
+import java.util.List;
+import javax.sql.DataSource;
+import org.crdt4j.jdbc.SpaceFollower;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spring.SpaceFollowers;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Followers in Spring's transactions. The test runs on both versions of Spring Boot. */
+@Tag("slow")
+final class FollowersTest {
+
+    @EnableAutoConfiguration
+    static class Reports {
+
+        @Bean
+        DataSource database(@Value("${file}") String file) {
+            return new DriverManagerDataSource("jdbc:sqlite:" + file + "?busy_timeout=120000&journal_mode=wal");
+        }
+
+        @Bean
+        JdbcClient sql(DataSource database) {
+            JdbcClient sql = JdbcClient.create(database);
+            sql.sql("create table carts (space text primary key, items integer check (items < 2))")
+                    .update();
+            return sql;
+        }
+
+        // snippet: spring-follower
+        @Bean
+        SpaceFollower carts(SpaceFollowers followers, JdbcClient sql) {
+            return followers.start("carts", "user/", space -> {
+                sql.sql("delete from carts where space = ?").param(space.name()).update();
+                sql.sql("insert into carts values (?, ?)")
+                        .params(space.name(), space.set("cart").size())
+                        .update();
+            });
+        }
+        // end
+    }
+
+    @Test
+    void failedHandler_isRolledBackAndCounted_whileOtherSpacesGoOn(@TempDir Path folder) {
+        try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Reports.class)
+                .web(WebApplicationType.NONE)
+                .run(
+                        "--spring.main.banner-mode=off",
+                        "--logging.level.root=off",
+                        "--crdt4j.spaces.enabled=true",
+                        "--file=" + folder.resolve("shop.db"))) {
+            Spaces spaces = application.getBean(Spaces.class);
+            SpaceFollower follower = application.getBean(SpaceFollower.class);
+            add(spaces.space("user/ann"), "milk");
+            follower.catchUp();
+            add(spaces.space("user/ann"), "more than the table allows");
+            add(spaces.space("user/bob"), "milk");
+            follower.close();
+            follower.catchUp();
+
+            List<String> rows = application
+                    .getBean(JdbcClient.class)
+                    .sql("select space || '=' || items from carts order by space")
+                    .query(String.class)
+                    .list();
+            assertEquals(List.of("user/ann=1", "user/bob=1"), rows);
+            MeterRegistry meters = application.getBean(MeterRegistry.class);
+            assertEquals(
+                    1,
+                    meters.get("crdt4j.follower.failing")
+                            .tag("follower", "carts")
+                            .gauge()
+                            .value());
+            assertTrue(application.containsBean("crdt4jFollowersHealthIndicator"));
+        }
+    }
+
+    private static void add(Space space, String item) {
+        space.confirm(() -> space.<String>set("cart").add(item)).join();
+    }
+}
