@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.crdt4j.codec.ClassHistory;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.EnumHistory;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedDocument;
+import org.junit.jupiter.api.Test;
+
+/** Documents with histories, beyond the law of changed classes. A replica without the history writes the names that 0.3.0 wrote. */
+final class DocumentHistoryTest {
+
+    private final Replica plain = Replica.builder("plain").open();
+    private final ReplicatedDocument withoutHistory = plain.document("job");
+    private Replica declared;
+
+    private ReplicatedDocument with(Codec.Builder classes) {
+        declared = Replica.builder("declared").codec(classes.build()).open();
+        exchange();
+        return declared.document("job");
+    }
+
+    private void exchange() {
+        plain.deltasSince(declared.version()).forEach(declared::receive);
+        declared.deltasSince(plain.version()).forEach(plain::receive);
+    }
+
+    enum State {
+        OPEN,
+        COMPLETED
+    }
+
+    record Before(
+            String site,
+            @MergeAs(Kind.COUNTER) int calls,
+            Set<String> tags,
+            @MergeAs(Kind.TEXT) String text) {}
+
+    record After(
+            String location,
+            @MergeAs(Kind.COUNTER) int visits,
+            Set<State> states,
+            @MergeAs(Kind.TEXT) String notes) {}
+
+    private ReplicatedDocument withRenames() {
+        ClassHistory history = ClassHistory.start("site", "calls", "tags", "text")
+                .renamed("site", "location")
+                .renamed("calls", "visits")
+                .renamed("tags", "states")
+                .renamed("text", "notes");
+        return with(Codec.builder()
+                .register(After.class, 100, history)
+                .register(State.class, 101, EnumHistory.start().renamed("DONE", State.COMPLETED)));
+    }
+
+    @Test
+    void documentUnderTheNewNames_isReadAndChangedInPlace() {
+        After stored = new After("Cork", 2, Set.of(State.COMPLETED), "leak");
+        withoutHistory.write(stored);
+        ReplicatedDocument job = withRenames();
+        assertEquals(stored, job.read(After.class));
+
+        After changed = new After("Vigo", 3, Set.of(State.OPEN), "leak in roof");
+        job.write(changed);
+        exchange();
+        assertEquals(changed, job.read(After.class));
+        assertEquals(changed, withoutHistory.read(After.class));
+    }
+
+    @Test
+    void fieldsUnderBothNames_areCombinedLikeConcurrentWrites() {
+        withoutHistory.write(new Before("Cork", 5, Set.of("DONE"), "leak. "));
+        withoutHistory.write(new After("Vigo", 2, Set.of(State.OPEN, State.COMPLETED), "rust."));
+        ReplicatedDocument job = withRenames();
+        assertEquals(new After("Vigo", 7, Set.of(State.OPEN, State.COMPLETED), "leak. rust."), job.read(After.class));
+
+        for (After changed : List.of(
+                new After("Oslo", 8, Set.of(State.OPEN), "leak. no rust."),
+                new After("Rome", 1, Set.of(State.COMPLETED), "a leak. no rust"),
+                new After(null, 0, Set.of(), ""))) {
+            job.write(changed);
+            assertEquals(changed, job.read(After.class));
+        }
+    }
+
+    record Reused(String title, String name) {}
+
+    @Test
+    void formerNameThatWasUsedAgainWithoutTheHistory_keepsItsMeaning() {
+        withoutHistory.write(new Reused("Pump", "Ann"));
+        ClassHistory history =
+                ClassHistory.start("name").renamed("name", "title").added("name", null);
+        ReplicatedDocument job = with(Codec.builder().register(Reused.class, 100, history));
+        assertEquals(new Reused("Pump", "Ann"), job.read(Reused.class));
+
+        job.write(new Reused(null, "Bob"));
+        assertEquals(new Reused(null, "Bob"), job.read(Reused.class));
+    }
+
+    record Address(String street, String city) {}
+
+    record Added(String email, @MergeAs(Kind.FLAG) boolean active, Address address) {}
+
+    @Test
+    void addedComponents_haveTheirDefaults_untilTheyAreWritten() {
+        ClassHistory history = ClassHistory.start()
+                .added("email", "none")
+                .added("active", true)
+                .added("address", new Address("Quay", "Cork"));
+        ReplicatedDocument job =
+                with(Codec.builder().register(Added.class, 100, history).register(Address.class, 101));
+        assertEquals(new Added("none", true, new Address("Quay", "Cork")), job.read(Added.class));
+
+        Added changed = new Added(null, false, new Address("Quay", "Vigo"));
+        job.write(changed);
+        assertEquals(changed, job.read(Added.class));
+    }
+
+    @Test
+    void valuesOfAnUnknownClass_areHiddenAndKept() {
+        Address cork = new Address("Quay", "Cork");
+        ReplicatedDocument job = with(Codec.builder().register(Address.class, 100));
+        job.update(it -> {
+            it.at("home").assign(cork);
+            it.at("stops").assign(List.of("depot", cork));
+        });
+        exchange();
+        record Stops(@MergeAs(Kind.REGISTER) List<Object> stops) {}
+        record Home(@MergeAs(Kind.REGISTER) Address home) {}
+
+        assertEquals(Map.of("stops", List.of("depot")), withoutHistory.toMap());
+        assertThrows(
+                IncompatibleTypeException.class,
+                () -> withoutHistory.read(it -> it.at("home").value()));
+        assertThrows(IncompatibleTypeException.class, () -> withoutHistory.read(Home.class));
+        withoutHistory.write(new Stops(List.of("depot", "yard")));
+        exchange();
+        assertEquals(new Stops(List.of("depot", cork, "yard")), job.read(Stops.class));
+        assertEquals(new Home(cork), job.read(Home.class));
+    }
+
+    record Signature(String by) {
+        Signature {
+            Objects.requireNonNull(by);
+        }
+    }
+
+    record Report(
+            Signature author,
+            Optional<Signature> approver,
+            @MergeByKey Map<String, Signature> witnesses) {}
+
+    @Test
+    void constructorThatRefusesNull_allowsTheFirstWrite_andReadingBeforeItSaysWhatToDeclare() {
+        String refusal = assertThrows(IllegalStateException.class, () -> withoutHistory.read(Report.class))
+                .getMessage();
+        assertTrue(refusal.contains("no value for [by]: declare a default with @OrElse"), refusal);
+
+        Report report = new Report(
+                new Signature("Ann"), Optional.of(new Signature("Bob")), Map.of("first", new Signature("Cy")));
+        withoutHistory.write(report);
+        assertEquals(report, withoutHistory.read(Report.class));
+    }
+
+    @Test
+    void nullAsNestedRecord_isRefusedWithWhatToDeclare() {
+        Report unsigned = new Report(null, Optional.empty(), Map.of());
+        String refusal = assertThrows(IllegalArgumentException.class, () -> withoutHistory.write(unsigned))
+                .getMessage();
+        assertTrue(refusal.contains("declare it as Optional<Signature>"), refusal);
+    }
+}
