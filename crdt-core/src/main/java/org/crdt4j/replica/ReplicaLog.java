@@ -304,6 +304,12 @@ public final class ReplicaLog {
         return lock.changing(() -> receiveOne(message), true);
     }
 
+    /** Lets an empty replica count the events of a version as received, and their content as removed, so that it takes the changes after them. */
+    public void skipTo(VersionVector version) {
+        Message end = new Message.Advance(new Message.AnswerId(state.id(), 1), 0, VersionVector.empty(), version);
+        replay(List.of(state.codec().encode(MessageFormat.INSTANCE, end)));
+    }
+
     /** Like {@link #replayOne} for a message of an export. It puts back text that was typed beside compacted text, as its author would. */
     public Reaction importOne(byte[] message) {
         return replica.importing(() -> receiveOne(message));

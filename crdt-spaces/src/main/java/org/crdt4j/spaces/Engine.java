@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicaObjects;
@@ -104,6 +105,9 @@ final class Engine {
         }
         threads.start("writer", spaces.writer);
         upkeep.start();
+        if (client != null) {
+            upkeep.pollWith(client.otherPrograms()::checkSoon);
+        }
         long poll = settings.poll().toNanos(); // a signal about new classes may get lost
         var unused = threads.timer.scheduleWithFixedDelay(host.classes()::doubt, poll, poll, TimeUnit.NANOSECONDS);
         connect();
@@ -113,6 +117,7 @@ final class Engine {
     void connect() {
         hints = store.listen(new Hints());
         if (client != null) {
+            diagnostics.onWriteFailure(client::storeFailed);
             client.start();
         }
     }
@@ -144,12 +149,29 @@ final class Engine {
         @Override
         public void loaded(LoadedSpace space) {
             strandedRights.check(space);
+            if (client != null) {
+                client.otherPrograms().loaded(space.name(), space.head());
+            }
         }
 
         @Override
         public void edited(String space) {
             if (client != null) {
                 client.edited(space);
+            }
+        }
+
+        @Override
+        public void read(String space, VersionVector before, VersionVector after) {
+            if (client != null) {
+                client.otherPrograms().read(space, before, after);
+            }
+        }
+
+        @Override
+        public void deletedByAnother(String space, Replica closing, VersionVector stored) {
+            if (client != null) {
+                client.otherPrograms().deleted(space, closing, stored);
             }
         }
 

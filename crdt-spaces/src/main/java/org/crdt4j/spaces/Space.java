@@ -242,7 +242,8 @@ public final class Space extends RoutedObjects {
      * others have not yet stored are {@linkplain SpacesBuilder#onLost lost}.
      */
     public void delete() {
-        checkNoClient("delete a space: do that at the server, or take it from this device with sync().leave()");
+        checkNoClient(
+                "delete a space: do that at the server, or take it from this device with sync().deleteFromDevice()");
         engine.spaces.await(confirm(() -> {}).exceptionally(lost -> null));
         engine.spaces.reader.reach(name, engine.spaces.openStore().delete(name));
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.DeviceSync;
 
 /**
  * Replicated objects in a database, grouped into spaces: one for each user, team or document. A space is loaded on use and unloaded when it is
@@ -85,7 +86,22 @@ public final class Spaces implements AutoCloseable {
         return limit;
     }
 
-    /** Lets a client that is offline try to connect now, for example because the device has found a network. Otherwise it does nothing. */
+    /**
+     * {@return the status of all spaces of a client, and the work that was set aside}
+     *
+     * @throws IllegalStateException unless the spaces have a {@linkplain SpacesBuilder#server server}
+     */
+    public DeviceSync sync() {
+        if (engine.client == null) {
+            throw new IllegalStateException("only a client synchronises: open the spaces with server(...)");
+        }
+        return engine.client.sync();
+    }
+
+    /**
+     * Tells a client that its network or its token has changed. If it is offline, it tries to connect now. Otherwise it checks its connection,
+     * and replaces it if the server stays silent for two seconds. Spaces without a server ignore this call.
+     */
     public void reconnect() {
         if (engine.client != null) {
             engine.client.reconnect();

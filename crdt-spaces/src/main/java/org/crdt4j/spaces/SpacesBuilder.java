@@ -17,10 +17,13 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.spaces.client.Owner;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncException;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.threads.Threads;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,7 @@ public final class SpacesBuilder {
     private final List<Consumer<ReplicaBuilder>> configurations = new ArrayList<>();
     private @Nullable Store store;
     private Engine.@Nullable Server server;
+    private @Nullable String user;
     private Codec codec = Codec.standard();
     private long memory = Runtime.getRuntime().maxMemory() / 4;
     private Duration idle = Duration.ofMinutes(5);
@@ -74,6 +78,17 @@ public final class SpacesBuilder {
     public SpacesBuilder server(ClientNetwork network, Supplier<String> tokens) {
         server =
                 new Engine.Server(Objects.requireNonNull(network, "network"), Objects.requireNonNull(tokens, "tokens"));
+        return this;
+    }
+
+    /**
+     * Names the user of a client. A store belongs to its first user, and a server reports whose token it has got, so this is optional. With
+     * it, {@link #open} refuses the store of another user even without a network, or with a server of release 0.3.0.
+     *
+     * @param userName the name that the server has for the user; see {@link SpaceEndpoint.Builder#userName}
+     */
+    public SpacesBuilder user(String userName) {
+        user = Store.checkName(Objects.requireNonNull(userName, "userName"));
         return this;
     }
 
@@ -215,6 +230,7 @@ public final class SpacesBuilder {
      * @throws org.crdt4j.spaces.store.StoreException if the store does not answer
      * @throws org.crdt4j.error.IncompatibleTypeException if the registered classes conflict with those of a version that has used the store;
      *     nothing is changed
+     * @throws SyncException if the store belongs to another {@linkplain #user user}
      * @throws IllegalStateException if no store is set, or it is not set up
      */
     public Spaces open() {
@@ -242,6 +258,10 @@ public final class SpacesBuilder {
                 new CopyOnWriteArrayList<>(configurations));
         Engine engine = null;
         try {
+            SyncReason otherUser = user == null ? null : Owner.claim(given, user);
+            if (otherUser != null) {
+                throw new SyncException(otherUser);
+            }
             engine = new Engine(settings, given, server, new Threads(name, executors));
             start.accept(engine);
             return new Spaces(engine);

@@ -12,9 +12,10 @@ import java.util.function.Supplier;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.socket.ClientNetwork;
+import org.crdt4j.spaces.sync.DeviceSync;
 import org.crdt4j.spaces.sync.SpaceSync;
 import org.crdt4j.spaces.sync.SyncReason;
-import org.crdt4j.spaces.sync.SyncStatus;
+import org.jspecify.annotations.Nullable;
 
 /** Synchronises the spaces that an application uses with a server. Thread-safe. */
 public final class Client {
@@ -28,11 +29,16 @@ public final class Client {
     final Tracks tracks = new Tracks(this);
     final Rounds rounds = new Rounds(this);
     final Presences presences = new Presences(this);
+    final Shelf shelf = new Shelf(this);
+    final Unsent unsent = new Unsent(this);
+    final OtherPrograms otherPrograms = new OtherPrograms(this);
+    final Overview overview;
     private final ClientNetwork network;
     private final Executor queue;
 
     /* The queue owns this, and the state of the connection, the rounds and the tracks. */
     private boolean isClosed;
+    private @Nullable SyncReason storeFailure;
 
     /**
      * Creates a client, which does nothing until it is started.
@@ -52,12 +58,15 @@ public final class Client {
         this.network = network;
         this.queue = queue;
         this.callbacks = callbacks;
+        overview = new Overview(callbacks);
         connection = new Connection(this, network, tokens);
     }
 
     /** Reads the cursors, and begins to connect. */
     public void start() {
+        shelf.read();
         tracks.load();
+        shelf.announce();
         reconnect();
     }
 
@@ -83,10 +92,7 @@ public final class Client {
     }
 
     Track newTrack(String space) {
-        SyncReason offline = connection.offline();
-        SyncStatus.State state = offline == null ? SyncStatus.State.RECEIVING : SyncStatus.State.OFFLINE;
-        return new Track(
-                space, callbacks, new SyncStatus(state, false, 0, 0, offline == null ? "" : offline.message()));
+        return new Track(space, callbacks, overview, connection.offline(), shelf.count(space));
     }
 
     /** Takes the news that a space has a local change. */
@@ -112,6 +118,33 @@ public final class Client {
     public SpaceSync sync(String space) {
         use(space);
         return new Handle(this, space);
+    }
+
+    /** Returns the synchronisation of all spaces. */
+    public DeviceSync sync() {
+        return new DeviceHandle(this);
+    }
+
+    /** Returns the part that hears what the loaded spaces find in the store. */
+    public OtherPrograms otherPrograms() {
+        return otherPrograms;
+    }
+
+    /** Takes the news that commits to the store of the device fail; null if they succeed again. */
+    public void storeFailed(@Nullable Throwable failure) {
+        post(() -> {
+            storeFailure = failure == null
+                    ? null
+                    : new SyncReason(SyncReason.Kind.DEVICE_FULL, "the device cannot store changes: " + failure);
+            tracks.active().forEach(rounds::publish);
+            overview.setOffline(obstacle());
+        });
+    }
+
+    /** Returns why no changes can be exchanged now, or null. */
+    @Nullable
+    SyncReason obstacle() {
+        return storeFailure == null ? connection.offline() : storeFailure;
     }
 
     void post(Runnable step) {
@@ -159,13 +192,25 @@ public final class Client {
         }
     }
 
-    /** Completes a future when the server has the changes that the device has stored, or fails it if the space has been dropped more than {@code drops} times. */
-    void await(Track track, int drops, CompletableFuture<Void> future) {
+    /**
+     * Completes a future when the server has the changes that the device has stored, or fails it if the space has been dropped more than
+     * {@code drops} times.
+     *
+     * @param edits the count of the local changes for which it waits, or {@link Track#NO_EDIT}
+     */
+    void await(Track track, int drops, long edits, CompletableFuture<Void> future) {
         post(
                 () -> {
                     if (track.drops.get() != drops) {
                         track.fail(future, track.dropReason);
                         return;
+                    } else if (track.joinUpload(edits, future)) {
+                        rounds.publish(track);
+                        return;
+                    }
+                    SyncReason offline = connection.offline();
+                    if (offline != null && offline.kind() == SyncReason.Kind.OTHER_USER) {
+                        connection.open(); // the future fails with that attempt, unless the token has changed
                     }
                     track.waiting.removeIf(CompletableFuture::isDone); // cancelled, or out of time
                     track.waiting.add(future);
@@ -179,10 +224,12 @@ public final class Client {
 
     void connected() {
         rounds.connected();
+        overview.setOffline(obstacle());
         presences.connected();
     }
 
     void disconnected() {
+        overview.setOffline(obstacle());
         rounds.disconnected();
         presences.disconnected();
     }

@@ -257,6 +257,12 @@ final class Connection {
             } else if (offline == null) {
                 client.handle(frame);
             } else if (frame instanceof Frame.Offer offer) {
+                SyncReason otherUser = Owner.claim(client.spaces.deviceStore(), offer.user());
+                if (otherUser != null) {
+                    client.tracks.active().forEach(track -> track.fail(otherUser));
+                    fail(otherUser);
+                    return;
+                }
                 begin(offer.capabilities());
             } else if (frame instanceof Frame.Tags) { // release 0.3.0 has taken the announcement for a watch
                 send(new Frame.Leave(Secrets.SPACE));

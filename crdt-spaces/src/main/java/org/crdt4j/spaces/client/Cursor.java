@@ -35,6 +35,16 @@ record Cursor(int generation, SignedVersion signed, long tag, long sentUpTo) {
         return new Cursor(generation, signed, tag, position);
     }
 
+    /** Whether the server has ever answered a request for the space. */
+    boolean hasAnswer() {
+        return signed.generation() >= 0;
+    }
+
+    /** Whether the server is known to have all changes up to a head of the local log. */
+    boolean hasSent(Store.Head head) {
+        return generation == head.generation() && sentUpTo == head.position();
+    }
+
     Map<String, byte[]> toMarks() {
         Output out = new Output().count(FORMAT);
         signed.write(out);

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.sync.Presence;
+import org.crdt4j.spaces.sync.SetAsideWork;
 import org.crdt4j.spaces.sync.SpaceSync;
+import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.sync.SyncStatus;
 
 /** What the application holds of a space's synchronisation. Thread-safe. */
@@ -23,22 +26,44 @@ final class Handle implements SpaceSync {
 
     @Override
     public SyncStatus status() {
-        return client.track(space).status.get();
+        return report().status();
     }
 
     @Override
     public Subscription onStatus(Consumer<? super SyncStatus> listener) {
-        return client.track(space).status.listen(listener);
+        return client.track(space).report.listen(SyncReport::status, listener);
+    }
+
+    @Override
+    public SyncReport report() {
+        return client.track(space).report.get();
+    }
+
+    @Override
+    public Subscription onReport(Consumer<? super SyncReport> listener) {
+        return client.track(space).report.listen(listener);
     }
 
     @Override
     public CompletableFuture<Void> confirm(Runnable changes) {
+        return confirm(changes, true);
+    }
+
+    @Override
+    public CompletableFuture<Void> synced() {
+        return confirm(() -> {}, false);
+    }
+
+    private CompletableFuture<Void> confirm(Runnable changes, boolean mayJoinUpload) {
         Track track = client.track(space);
+        long before = track.edits.get();
         int drops = track.drops.get();
         CompletableFuture<Void> future = new CompletableFuture<>();
-        var unused = client.spaces.confirm(space, changes).whenComplete((stored, failure) -> {
+        CompletableFuture<Void> onDevice = client.spaces.confirm(space, changes);
+        long edits = track.edits.get();
+        var unused = onDevice.whenComplete((stored, failure) -> {
             if (failure == null) {
-                client.await(track, drops, future);
+                client.await(track, drops, mayJoinUpload && edits > before ? edits : Track.NO_EDIT, future);
             } else {
                 Throwable cause = failure.getCause() == null ? failure : failure.getCause();
                 track.fail(future, Reasons.ofDevice(cause, String.valueOf(cause.getMessage())));
@@ -54,17 +79,36 @@ final class Handle implements SpaceSync {
     }
 
     @Override
-    public ReplicaObjects leave() {
+    public List<SetAsideWork> setAside() {
+        return client.shelf.list().stream()
+                .filter(work -> work.space().equals(space))
+                .toList();
+    }
+
+    @Override
+    public ReplicaObjects deleteFromDevice() {
         Track track = client.track(space);
-        return client.call("leave", () -> {
+        return client.call("deleteFromDevice", () -> {
             client.presences.end(space);
             return client.rounds.leave(track);
         });
     }
 
     @Override
-    public Presence join(Map<String, String> state) {
+    public Presence showPresence(Map<String, String> state) {
         client.use(space);
         return client.presences.join(space, state);
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // released programs call it
+    public ReplicaObjects leave() {
+        return deleteFromDevice();
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // released programs call it
+    public Presence join(Map<String, String> state) {
+        return showPresence(state);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Observed<T> {
 
     private final Executor callbacks;
-    private final Set<Listener> listeners = ConcurrentHashMap.newKeySet(1);
+    private final Set<Listener<?>> listeners = ConcurrentHashMap.newKeySet(1);
     private volatile T value;
 
     Observed(T first, Executor callbacks) {
@@ -39,24 +40,31 @@ final class Observed<T> {
     }
 
     Subscription listen(Consumer<? super T> consumer) {
-        Listener listener = new Listener(Objects.requireNonNull(consumer, "listener"));
+        return listen(Function.identity(), consumer);
+    }
+
+    /** Calls a listener whenever a part of the value has changed. */
+    <P> Subscription listen(Function<T, P> part, Consumer<? super P> consumer) {
+        Listener<P> listener = new Listener<>(part, Objects.requireNonNull(consumer, "listener"));
         listeners.add(listener);
         listener.callSoon.run();
         return () -> listeners.remove(listener);
     }
 
-    private final class Listener {
+    private final class Listener<P> {
 
         final Runnable callSoon = SerialQueue.on(callbacks).coalescing(this::call);
-        private final Consumer<? super T> consumer;
-        private @Nullable T last;
+        private final Function<T, P> part;
+        private final Consumer<? super P> consumer;
+        private @Nullable P last;
 
-        Listener(Consumer<? super T> consumer) {
+        Listener(Function<T, P> part, Consumer<? super P> consumer) {
+            this.part = part;
             this.consumer = consumer;
         }
 
         private void call() {
-            T latest = value;
+            P latest = part.apply(value);
             try {
                 if (listeners.contains(this) && !latest.equals(last)) {
                     last = latest;

@@ -24,11 +24,16 @@ final class Reasons {
     static final SyncReason RESTORED = new SyncReason(Kind.RESTORED, "the database of the server was restored");
     static final SyncReason RESET = new SyncReason(Kind.RESET, "it was reset");
     static final SyncReason LEFT = new SyncReason(Kind.RESET, "it was left");
+    static final SyncReason DROPPED_BY_ANOTHER =
+            new SyncReason(Kind.RESET, "another program has removed it from the device");
     static final SyncReason CLOSED = new SyncReason(Kind.CLOSED, "the spaces are closed");
     static final SyncReason LATER = new SyncReason(Kind.SERVER_CANNOT_STORE, "the server cannot serve the space now");
     static final SyncReason NOT_STORED =
             new SyncReason(Kind.SERVER_CANNOT_STORE, "the server has not stored the changes");
     static final SyncReason NOT_TAKEN = new SyncReason(Kind.OTHER, "the server has not taken the changes");
+    static final SyncReason TOO_SLOW = new SyncReason(Kind.OTHER, "the server has not confirmed the changes in time");
+    static final SyncReason STILL_SET_ASIDE =
+            new SyncReason(Kind.NO_ACCESS, "changes that were set aside cannot be sent yet");
     static final SyncReason TOO_MANY_SPACES =
             new SyncReason(Kind.LIMIT, "the client has more spaces than the server allows: leave some");
 

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.ReplicaLog;
@@ -51,7 +52,9 @@ final class Round {
     /** Sends a request if there is a reason, and ends otherwise. */
     void begin() {
         attempt(() -> {
+            client.tracks.adopt(track);
             VersionVector server = track.server;
+            track.retries.liftIfDue(track);
             if (server != null && track.parts.isEmpty() && track.refusal == null) {
                 plan(server);
                 drops = track.drops.get();
@@ -68,6 +71,7 @@ final class Round {
     /* finds out what the server lacks */
     private void plan(VersionVector server) {
         long edits = track.edits.get();
+        track.retries.triedEdits = edits;
         track.covered.addAll(track.waiting);
         track.waiting.clear();
         boolean isAhead = client.spaces.use(track.space, loaded -> {
@@ -78,14 +82,14 @@ final class Round {
                 int wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * version.size();
                 int partBytes = Math.min(PART_BYTES, most / 4);
                 ReplicaLog log = ReplicaLog.of(loaded.replica());
-                track.parts.addAll(
-                        track.sendsState
-                                ? log.uploadOfState(server, partBytes, wholeBytes)
-                                : log.upload(
-                                        server,
-                                        partBytes,
-                                        wholeBytes,
-                                        () -> client.spaces.storedMessages(track.space)));
+                Supplier<List<byte[]>> stored = () -> client.spaces.storedMessages(track.space);
+                track.retries.triedEdits = log.atomically(() -> {
+                    track.parts.addAll(
+                            track.sendsState
+                                    ? log.uploadOfState(server, partBytes, wholeBytes)
+                                    : log.upload(server, partBytes, wholeBytes, stored));
+                    return track.edits.get();
+                });
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(Reasons.READ_ONLY);
             } else if (!server.covers(version)) {
@@ -206,7 +210,13 @@ final class Round {
                 throw new IllegalStateException(
                         "the changes of the server cannot be applied" + (problem == null ? "" : ": " + problem));
             }
-            after(loaded.confirmation(), () -> finish(answer, server));
+            List<Work> returned = answer.verdict() == Frame.Verdict.READ_ONLY
+                    ? List.of()
+                    : client.shelf.putBack(track, loaded, answer.generation());
+            after(loaded.confirmation(), () -> {
+                returned.forEach(client.shelf::discard);
+                finish(answer, server);
+            });
             return true;
         });
     }
@@ -237,6 +247,7 @@ final class Round {
         track.server = server;
         track.mayWrite = mayWrite;
         track.isDenied = false;
+        track.hasSynced = true;
         if (track.pause == null
                 && (part.length > 0 || !track.hasUnsent())) { // an answer before the upload proves nothing
             track.failures = 0;
@@ -249,6 +260,7 @@ final class Round {
 
     private void partStored(VersionVector server) {
         track.doneBytes += track.parts.remove().length;
+        track.retries.retried = null;
         if (track.parts.isEmpty() && server.equals(track.uploadFrom)) {
             track.refuse(Reasons.NOT_TAKEN); // the next upload would be the same
         } else if (track.parts.isEmpty()) {

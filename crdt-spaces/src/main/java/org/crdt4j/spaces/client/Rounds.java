@@ -52,8 +52,12 @@ final class Rounds {
 
     void publish(Track track) {
         Round round = open.get(track.space);
-        SyncReason offline = client.connection.offline();
-        track.publish(offline == null && round != null ? round.delay() : offline, round != null);
+        boolean needsStore = round != null || track.hasUnsent();
+        SyncReason obstacle = needsStore ? client.obstacle() : client.connection.offline();
+        track.publish(
+                obstacle == null && round != null ? round.delay() : obstacle,
+                round != null,
+                client.shelf.count(track.space));
     }
 
     /** Begins as many rounds as the server allows. */
@@ -67,6 +71,10 @@ final class Rounds {
                 round.begin();
             }
         }
+    }
+
+    boolean isAsking(Track track) {
+        return open.containsKey(track.space);
     }
 
     boolean isOpen(Round round) {
@@ -86,13 +94,20 @@ final class Rounds {
         } else if (goesOn) {
             due.add(track);
         }
+        if (!track.hasUnsent()) {
+            track.retries.succeeded();
+        }
+        track.retries.schedule(client, track);
         publish(track);
     }
 
     void connected() {
         List<Track> settled = new ArrayList<>();
         for (Track track : client.tracks.active()) {
-            track.isUnchecked = !track.hasUnsent() && track.waiting.isEmpty() && track.cursor.tag() != Frame.NO_TAG;
+            track.isUnchecked = !track.hasUnsent()
+                    && track.waiting.isEmpty()
+                    && track.cursor.tag() != Frame.NO_TAG
+                    && !client.shelf.awaitsAccess(track.space);
             track.isOutdated = !track.isUnchecked;
             (track.isUnchecked ? settled : due).add(track);
             publish(track);
@@ -204,7 +219,7 @@ final class Rounds {
 
     ReplicaObjects leave(Track track) {
         track.isLeft = true; // first, so that a use in the meantime counts
-        ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, Reasons.LEFT);
+        ReplicaObjects copy = client.tracks.delete(track);
         track.fail(track.dropReason);
         if (track.isLeft && !open.containsKey(track.space) && client.connection.offline() == null) {
             client.connection.send(new Frame.Leave(track.space));

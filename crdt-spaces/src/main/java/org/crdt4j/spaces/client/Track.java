@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.crdt4j.spaces.threads.Rank;
@@ -23,8 +25,13 @@ import org.jspecify.annotations.Nullable;
 /** What a client knows of one space. The client's queue owns it, except for what is volatile or says otherwise. */
 final class Track {
 
+    /** Stands for the count of local changes if a future waits for the news of the server too. */
+    static final long NO_EDIT = -1;
+
     final String space;
-    final Observed<SyncStatus> status;
+    final Observed<SyncReport> report;
+    final Retries retries = new Retries();
+    private final Overview overview;
     private final Executor callbacks;
 
     /* An edit changes the status on the thread of the application. The lock keeps the queue from overwriting that with an older status. */
@@ -57,6 +64,7 @@ final class Track {
 
     boolean mayWrite;
     boolean isDenied;
+    boolean hasSynced;
 
     /** Whether the server may have news, and whether it has yet to answer the tag. */
     boolean isOutdated = true;
@@ -91,10 +99,27 @@ final class Track {
     /* Futures complete after the status has changed, so that those who wait see it. */
     private final List<Runnable> outcomes = new ArrayList<>(0);
 
-    Track(String space, Executor callbacks, SyncStatus first) {
+    /** Creates the track of a space about which nothing is known yet. {@code offline} is null if there is a connection. */
+    Track(String space, Executor callbacks, Overview overview, @Nullable SyncReason offline, int setAside) {
         this.space = space;
         this.callbacks = callbacks;
-        status = new Observed<>(first, callbacks);
+        this.overview = overview;
+        State state = offline == null ? State.RECEIVING : State.OFFLINE;
+        report = new Observed<>(report(state, false, 0, 0, offline, false, setAside), callbacks);
+        overview.update(space, report.get());
+    }
+
+    static SyncReport report(
+            State state,
+            boolean hasUnsent,
+            long doneBytes,
+            long totalBytes,
+            @Nullable SyncReason reason,
+            boolean hasSynced,
+            int setAside) {
+        SyncStatus status =
+                new SyncStatus(state, hasUnsent, doneBytes, totalBytes, reason == null ? "" : reason.message());
+        return new SyncReport(status, Optional.ofNullable(reason), hasSynced, setAside);
     }
 
     boolean hasUnsent() {
@@ -106,10 +131,13 @@ final class Track {
         statusLock.lock();
         try {
             edits.incrementAndGet();
-            SyncStatus before = status.get();
+            SyncReport last = report.get();
+            SyncStatus before = last.status();
             if (!before.hasUnsent()) {
                 State state = before.state() == State.STORED ? State.SENDING : before.state();
-                status.set(new SyncStatus(state, true, before.doneBytes(), before.totalBytes(), before.reason()));
+                SyncStatus after =
+                        new SyncStatus(state, true, before.doneBytes(), before.totalBytes(), before.reason());
+                set(new SyncReport(after, last.reason(), last.hasSynced(), last.setAside()));
             }
         } finally {
             statusLock.unlock();
@@ -120,34 +148,53 @@ final class Track {
      * Tells the application how things stand.
      *
      * @param offline why the server cannot be asked or cannot answer; null if it can
+     * @param setAside how many pieces of its work are set aside
      */
-    void publish(@Nullable SyncReason offline, boolean isAsking) {
+    void publish(@Nullable SyncReason offline, boolean isAsking, int setAside) {
         statusLock.lock();
         try {
             boolean isUnsent = hasUnsent() || !parts.isEmpty();
+            SyncReason refused = refusal == null && isUnsent ? retries.retried : refusal;
+            SyncReason reason;
+            State state;
             if (isDenied) {
-                publish(State.DENIED, isUnsent, Reasons.NO_ACCESS.message());
-            } else if (offline != null) {
-                publish(State.OFFLINE, isUnsent, offline.message());
-            } else if (pause != null) {
-                publish(State.OFFLINE, isUnsent, pause.message());
-            } else if (refusal != null) {
-                publish(State.REFUSED, isUnsent, refusal.message());
-            } else if (isUnsent) {
-                publish(State.SENDING, true, "");
+                state = State.DENIED;
+                reason = Reasons.NO_ACCESS;
+            } else if (offline != null || pause != null) {
+                state = State.OFFLINE;
+                reason = offline != null ? offline : pause;
+            } else if (refused != null) {
+                state = State.REFUSED;
+                reason = refused;
             } else {
-                publish(isAsking || isOutdated || isUnchecked ? State.RECEIVING : State.STORED, false, "");
+                boolean isReceiving = isAsking || isOutdated || isUnchecked;
+                state = isUnsent ? State.SENDING : isReceiving ? State.RECEIVING : State.STORED;
+                reason = null;
             }
+            set(report(state, isUnsent, doneBytes, totalBytes, reason, hasSynced, setAside));
+            outcomes.forEach(callbacks::execute);
+            outcomes.clear();
         } finally {
             statusLock.unlock();
         }
     }
 
     @GuardedBy("statusLock")
-    private void publish(State state, boolean isUnsent, String reason) {
-        status.set(new SyncStatus(state, isUnsent, doneBytes, totalBytes, reason));
-        outcomes.forEach(callbacks::execute);
-        outcomes.clear();
+    private void set(SyncReport next) {
+        boolean hasNothingToSend = !next.status().hasUnsent() && next.setAside() == 0;
+        overview.update(space, isLeft || (next.state() == State.DENIED && hasNothingToSend) ? null : next);
+        report.set(next);
+    }
+
+    /** Lets a future complete with the upload that has some local changes, if that has begun. Returns false if it has not. */
+    boolean joinUpload(long neededEdits, CompletableFuture<Void> future) {
+        if (neededEdits == NO_EDIT) {
+            return false;
+        } else if (sentEdits >= neededEdits) {
+            outcomes.add(() -> future.complete(null));
+            return true;
+        }
+        return !parts.isEmpty() && uploadEdits >= neededEdits && covered.add(future);
     }
 
     /** Gives up the present upload. The next one is made from the server's version. */
@@ -164,6 +211,7 @@ final class Track {
         dropUpload();
         server = null;
         refusal = null;
+        retries.retried = null;
         wasTooEarly = false;
         sendsState = false;
     }
@@ -171,6 +219,7 @@ final class Track {
     void refuse(SyncReason reason) {
         dropUpload();
         refusal = reason;
+        retries.refused();
         fail(reason);
     }
 

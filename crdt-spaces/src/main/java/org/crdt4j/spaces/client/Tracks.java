@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
@@ -41,10 +44,12 @@ final class Tracks {
                 Store.Head head = heads.getOrDefault(mark.space(), Store.Head.NONE);
                 Track track = client.newTrack(mark.space());
                 track.cursor = Cursor.of(mark, head.generation());
-                if (head.position() != track.cursor.sentUpTo()) {
+                track.hasSynced = track.cursor.hasAnswer();
+                if (!track.cursor.hasSent(head)) {
                     track.edited();
                 }
                 byName.put(track.space, track);
+                client.rounds.publish(track);
             }
             page = store.marksNamed(Cursor.MARK, page.get(page.size() - 1).space(), PAGE);
         }
@@ -85,26 +90,107 @@ final class Tracks {
 
     /** Whether a version has events of this device that no server has confirmed. */
     boolean hasUnconfirmed(Track track, VersionVector version) {
-        VersionVector confirmed = track.cursor.signed().version();
+        return hasOwnEvents(track, track.cursor.signed().version(), version);
+    }
+
+    /** Whether a version has events of this device beyond a confirmed one. Thread-safe. */
+    boolean hasOwnEvents(Track track, VersionVector confirmed, VersionVector version) {
         return version.origins().stream()
                 .anyMatch(origin -> version.get(origin) > confirmed.get(origin)
                         && client.device.key().owns(track.space, origin));
     }
 
-    /** Deletes a space from the device, and returns what it was. */
+    /** Sets the unsent changes of a space aside, deletes the space from the device, and returns what it was. */
     ReplicaObjects drop(Track track, SpaceHost.Cause cause, SyncReason reason) {
+        client.spaces.refresh(track.space, null); // another program may have changed it
+        if (client.spaces.use(track.space, loaded -> follow(track, loaded.head().generation()))
+                && cause != SpaceHost.Cause.ASKED) {
+            return client.spaces.use(track.space, LoadedSpace::replica); // the other program has had the same answer
+        }
+        VersionVector stored = track.cursor.signed().version();
+        if (track.server != null) { // a restored server has less than it has confirmed
+            stored = stored.meet(track.server);
+        } else if (cause == SpaceHost.Cause.RESTORED) { // it has lost the whole generation
+            stored = VersionVector.empty();
+        }
+        return remove(track, cause, reason, client.unsent.setAside(track, reason, stored));
+    }
+
+    /** Deletes a space and its unsent changes from the device, and returns what it was. */
+    ReplicaObjects delete(Track track) {
+        return remove(track, SpaceHost.Cause.ASKED, Reasons.LEFT, late -> {});
+    }
+
+    private ReplicaObjects remove(Track track, SpaceHost.Cause cause, SyncReason reason, Consumer<Replica> closing) {
         long edits = track.edits.get();
         int drops = track.drops.get();
         ReplicaObjects copy = client.spaces.drop(
                 track.space,
                 cause,
                 () -> track.drops.compareAndSet(drops, drops + 1),
-                version -> cause == SpaceHost.Cause.RESTORED || hasUnconfirmed(track, version));
-        track.cursor = Cursor.NONE;
+                version -> cause == SpaceHost.Cause.RESTORED || hasUnconfirmed(track, version),
+                closing);
         track.sentEdits = edits;
+        restart(track, Cursor.NONE, reason);
+        return copy;
+    }
+
+    private static void restart(Track track, Cursor cursor, SyncReason reason) {
+        track.cursor = cursor;
+        track.hasSynced = cursor.hasAnswer();
         track.dropReason = reason;
         track.startOver();
         track.isOutdated = true;
-        return copy;
+    }
+
+    /** Starts over if another program has dropped the space, so that the store has a later generation of it. Returns whether it has. */
+    boolean follow(Track track, int generation) {
+        if (track.cursor.generation() == Cursor.ANY || track.cursor.generation() >= generation) {
+            return false;
+        }
+        Cursor cursor = stored(track.space, generation);
+        client.shelf.load();
+        track.drops.incrementAndGet();
+        restart(track, cursor, Reasons.DROPPED_BY_ANOTHER);
+        if (track.hasUnsent()) {
+            track.fail(Reasons.DROPPED_BY_ANOTHER);
+        }
+        client.rounds.consider(track);
+        return true;
+    }
+
+    private Cursor stored(String space, int generation) {
+        byte[] mark = client.spaces.deviceStore().mark(space, Cursor.MARK);
+        return mark == null ? Cursor.NONE : Cursor.of(new Store.Mark(space, Cursor.MARK, mark), generation);
+    }
+
+    /** Takes the head of a space that is not loaded, and sends what another program may have left unsent. */
+    void compare(String space, Store.Head head) {
+        Track known = byName.get(space);
+        if (known != null && known.cursor.hasSent(head)) {
+            return;
+        }
+        catchUp(client.track(space), head.generation());
+        if (!stored(space, head.generation()).hasSent(head)) {
+            client.edited(space);
+        }
+    }
+
+    /** Takes over what another program has done to a space of which the store has some generation. */
+    void catchUp(Track track, int generation) {
+        if (!follow(track, generation) && !client.rounds.isAsking(track)) {
+            adopt(track);
+            client.rounds.publish(track);
+        }
+    }
+
+    /** Reads the cursor of a space that has none here, since another program may have stored one. No request may be on its way. */
+    void adopt(Track track) {
+        Store store = client.spaces.deviceStore();
+        if (track.cursor.generation() == Cursor.ANY && store.mark(track.space, Cursor.MARK) != null) {
+            Store.Head head = store.heads(List.of(track.space)).getOrDefault(track.space, Store.Head.NONE);
+            track.cursor = stored(track.space, head.generation());
+            track.hasSynced = track.cursor.hasAnswer();
+        }
     }
 }

@@ -8,6 +8,7 @@ import org.crdt4j.codec.ClassConflict;
 import org.crdt4j.replica.ReplicaClasses;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store;
 
@@ -18,7 +19,7 @@ record DeviceValues(Settings settings, Store store, Leases leases) {
 
     /** Returns a conflict whose class has a value in the store, or may get one from another running program. */
     Optional<ClassConflict> firstAffected(List<ClassConflict> conflicts) {
-        if (!isOnlyProgram()) {
+        if (!isOnlyProgram() || hasWorkSetAside()) {
             return Optional.of(conflicts.get(0));
         }
         List<String> page = store.list("", "", PAGE);
@@ -32,6 +33,11 @@ record DeviceValues(Settings settings, Store store, Leases leases) {
             }
         }
         return Optional.empty();
+    }
+
+    /* It builds on content that has left the device, so it cannot be examined like a log. */
+    private boolean hasWorkSetAside() {
+        return !store.marks(Secrets.SPACE, Secrets.SET_ASIDE, "", 1).isEmpty();
     }
 
     private boolean isOnlyProgram() {

@@ -102,6 +102,11 @@ public final class SpaceHost implements Archive.Host {
         return spaces.cache.acquire(space);
     }
 
+    /** Whether a space is in memory now. */
+    public boolean isLoaded(String space) {
+        return spaces.cache.peek(space) != null;
+    }
+
     /** Ends an {@link #acquire}. The space is unloaded within a second, unless it is used otherwise. */
     public void release(LoadedSpace loaded) {
         spaces.cache.releaseIdle(loaded);
@@ -165,15 +170,17 @@ public final class SpaceHost implements Archive.Host {
      *
      * @param deleted runs once the store has deleted it, before the application can notice; on any thread, and perhaps repeatedly
      * @param hasLoss tells from the last version whether the application has to hear of lost changes
+     * @param closing gets the replica when it can no longer be changed; on any thread
      */
-    public ReplicaObjects drop(String space, Cause cause, Runnable deleted, Predicate<VersionVector> hasLoss) {
+    public ReplicaObjects drop(
+            String space, Cause cause, Runnable deleted, Predicate<VersionVector> hasLoss, Consumer<Replica> closing) {
         Reason reason = switch (cause) {
             case ASKED, DELETED -> Reason.DELETED;
             case REVOKED -> Reason.REVOKED;
             case RESTORED -> Reason.FENCED;
         };
         Replica copy = spaces.use(space, loaded -> {
-            loaded.setDropping(new LoadedSpace.Dropping(reason, cause != Cause.ASKED, false, deleted));
+            loaded.setDropping(new LoadedSpace.Dropping(reason, cause != Cause.ASKED, false, deleted, closing));
             try {
                 store.delete(space);
             } catch (RuntimeException failure) {
@@ -182,7 +189,7 @@ public final class SpaceHost implements Archive.Host {
             }
             loaded.end(Reason.DELETED);
             loaded.setDropping(new LoadedSpace.Dropping(
-                    reason, cause != Cause.ASKED, hasLoss.test(loaded.replica().version()), deleted));
+                    reason, cause != Cause.ASKED, hasLoss.test(loaded.replica().version()), deleted, closing));
             return loaded.replica();
         });
         spaces.reader.request(space);

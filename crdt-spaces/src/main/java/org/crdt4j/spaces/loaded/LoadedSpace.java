@@ -52,8 +52,10 @@ public final class LoadedSpace extends Cached {
      * @param isReported whether the application hears of a loss
      * @param hasLoss whether changes that the device has stored are lost
      * @param deleted runs before the application can see the space empty; may be repeated
+     * @param closing gets the replica when it can no longer be changed
      */
-    public record Dropping(Reason reason, boolean isReported, boolean hasLoss, Runnable deleted) {}
+    public record Dropping(
+            Reason reason, boolean isReported, boolean hasLoss, Runnable deleted, Consumer<Replica> closing) {}
 
     /**
      * The result of a query of the replica.
@@ -406,7 +408,11 @@ public final class LoadedSpace extends Cached {
     private boolean apply(LogRead read) {
         boolean wasBehind = isBehind;
         Optional<LogRead.Refused> refused = ReplicaLog.of(replica).atomically(() -> {
+            VersionVector before = settings.isClient() ? replica.version() : null;
             LogRead.Refused first = read.applyTo(replica);
+            if (before != null) {
+                wiring.read(name, before, replica.version());
+            }
             Head reached = first == null ? read.head : new Head(generation.number(), first.after(), 0);
             synchronized (this) {
                 if (reached.position() >= head.position()) {
@@ -646,6 +652,24 @@ public final class LoadedSpace extends Cached {
         return first;
     }
 
+    /* The application of a client may have changed this copy while the space was being deleted from the device. */
+    private void passOnLastChanges() {
+        Dropping drop = dropping;
+        try {
+            if (drop != null) {
+                drop.closing.accept(replica);
+            } else if (settings.isClient() && isDeleted() && !unconfirmed.isEmpty()) {
+                Map<ReplicaId, Long> stored = new HashMap<>();
+                replica.version().forEach(stored::put);
+                stored.put(replica.id(), unconfirmed.lastStored(replica.id()));
+                stored.values().removeIf(event -> event == 0);
+                wiring.deletedByAnother(name, replica, VersionVector.copyOf(stored));
+            }
+        } catch (RuntimeException failure) { // onLost gets them all the same
+            diagnostics.failed("the last changes of space '" + name + "' cannot be set aside", failure);
+        }
+    }
+
     /** Tells the application if this copy has changes that the store will not get, unless it has been told of them. */
     void reportLoss() {
         Dropping drop = dropping;
@@ -687,6 +711,7 @@ public final class LoadedSpace extends Cached {
     @Override
     protected void close() {
         unconfirmed.detach();
+        passOnLastChanges();
         replica.close();
         reportLoss();
         synchronized (this) {

@@ -57,6 +57,11 @@ public final class Upkeep {
         repeat(LONGEST_NANOS, LONGEST_NANOS, "the upkeep has failed", this::maintainAll);
     }
 
+    /** Runs further work as often as the store is polled. */
+    public void pollWith(Runnable work) {
+        repeat(settings.poll().toNanos(), settings.poll().toNanos(), "the store cannot be polled now", work);
+    }
+
     /** Makes up for hints that were missed. A space that is loaded later has missed none. */
     public void pollNow() {
         if (!cache.values().isEmpty()) {

@@ -3,6 +3,7 @@ package org.crdt4j.spaces.loaded;
 
 import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicaObjects;
@@ -25,6 +26,12 @@ public interface Wiring {
 
     /** Reports that this process has changed a space. It is called under the lock of the replica. */
     void edited(String space);
+
+    /** Reports that a client has read a space from its store, which took it from one version to another. It is called under the lock of the replica. */
+    void read(String space, VersionVector before, VersionVector after);
+
+    /** Reports that another program has deleted a space from the store of a client, while the replica had changes beyond a stored version. */
+    void deletedByAnother(String space, Replica closing, VersionVector stored);
 
     /** Reports that the log of a space is long enough for a snapshot. */
     void snapshotIsDue(String space);

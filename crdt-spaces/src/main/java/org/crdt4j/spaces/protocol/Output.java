@@ -102,7 +102,7 @@ public final class Output {
     }
 
     /** Returns the first 64 bits of the SHA-256 of what was written. */
-    long hash() {
+    public long hash() {
         try {
             return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(toBytes()))
                     .getLong();

@@ -13,6 +13,9 @@ public final class Secrets {
     /** The name of that space. No client can use it. */
     public static final String SPACE = "$crdt4j";
 
+    /** The start of the names of the marks that describe work which a client has set aside. */
+    public static final String SET_ASIDE = "aside/";
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Secrets() {}

@@ -39,13 +39,15 @@ public record VersionDiff(Map<ReplicaId, Long> entries) {
         return VersionVector.copyOf(all);
     }
 
-    void write(Output out) {
+    /** Writes it. */
+    public void write(Output out) {
         out.count(entries.size());
         entries.forEach((origin, event) ->
                 out.number(origin.id()).count(origin.incarnation()).count(event));
     }
 
-    static VersionDiff read(Input in) {
+    /** Reads one. */
+    public static VersionDiff read(Input in) {
         Map<ReplicaId, Long> entries = new TreeMap<>();
         for (int left = in.count(MAX_ENTRIES); left > 0; left--) {
             entries.put(new ReplicaId(in.number(), in.count(Integer.MAX_VALUE)), in.count());

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Counts and logs what happens to open spaces. Thread-safe. */
@@ -25,6 +26,7 @@ public final class Diagnostics {
 
     /* why the last commit or renewal failed */
     private volatile @Nullable Throwable writeFailure;
+    private volatile Consumer<@Nullable Throwable> onWriteFailure = failure -> {};
     private volatile long lastCommitNanos = System.nanoTime();
     private volatile boolean isClosing;
     private volatile boolean isClosed;
@@ -37,11 +39,21 @@ public final class Diagnostics {
         if (writeFailure != null) {
             writeFailure = null;
             failuresInARow.set(0);
+            onWriteFailure.accept(null);
         }
     }
 
+    /** Sets the listener that gets the first failure of a series of commits, and null when a commit succeeds again. It must not block. */
+    public void onWriteFailure(Consumer<@Nullable Throwable> listener) {
+        onWriteFailure = listener;
+    }
+
     public void commitFailed(Throwable failure) {
+        boolean isFirst = writeFailure == null;
         writeFailure = failure;
+        if (isFirst) {
+            onWriteFailure.accept(failure);
+        }
         failed("changes cannot be stored now", failure);
     }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.crdt4j.replica.ReplicaObjects;
@@ -19,6 +21,24 @@ public interface SpaceSync {
     /** Calls a listener with the present status and then with later ones, in order, on a thread of the library. It may skip short-lived ones. */
     Subscription onStatus(Consumer<? super SyncStatus> listener);
 
+    /** {@return the status, with the kind of its reason, whether the space has ever been synchronised, and how much work is set aside} */
+    default SyncReport report() {
+        return reportOf(status());
+    }
+
+    /** Like {@link #onStatus}, for {@linkplain #report reports}. */
+    default Subscription onReport(Consumer<? super SyncReport> listener) {
+        return onStatus(status -> listener.accept(reportOf(status)));
+    }
+
+    /* for an implementation of an application, such as a stand-in for tests */
+    private static SyncReport reportOf(SyncStatus status) {
+        Optional<SyncReason> reason = Optional.of(status.reason())
+                .filter(text -> !text.isEmpty())
+                .map(text -> new SyncReason(SyncReason.Kind.OTHER, text));
+        return new SyncReport(status, reason, status.state() == SyncStatus.State.STORED, 0);
+    }
+
     /**
      * Makes changes, and reports when the server has stored them. {@link org.crdt4j.spaces.Space#confirm} reports when the device has.
      *
@@ -34,24 +54,53 @@ public interface SpaceSync {
     }
 
     /**
-     * Drops the space on this device, with its unsent changes, and gets it from the server again. It is empty until then.
+     * Drops the space on this device and gets it from the server again. It is empty until then. Its unsent changes are {@linkplain #setAside
+     * set aside}.
      *
      * @return the objects as they were, for reading
      */
     ReplicaObjects reset();
 
+    /** {@return the work of this space that was set aside, oldest first} */
+    default List<SetAsideWork> setAside() {
+        return List.of();
+    }
+
     /**
-     * Drops the space on this device, with its unsent changes, and stops synchronising it until its next use. The server keeps it.
+     * Deletes the space from this device, with its unsent changes, and stops synchronising it until its next use. The server keeps it. Wait
+     * for {@link #synced} first if the changes matter. Work that was set aside earlier stays.
      *
      * @return the objects as they were, for reading
      */
-    ReplicaObjects leave();
+    default ReplicaObjects deleteFromDevice() {
+        return leave();
+    }
 
     /**
-     * Shows the other users of the space that this one is here, and shows them to this one. Joining again only sets the state.
+     * Shows the other users of the space that this one is here, and shows them to this one, until the presence is closed. A further call
+     * only sets the state.
      *
      * @param state see {@link Presence#set}
      * @throws IllegalStateException if the client is present in 256 spaces
      */
+    default Presence showPresence(Map<String, String> state) {
+        return join(state);
+    }
+
+    /**
+     * Does the same as {@link #deleteFromDevice}.
+     *
+     * @deprecated This is not the counterpart of {@link #join}: it deletes unsent changes. Use {@link #deleteFromDevice} for that, and {@link
+     *     Presence#close} to end a presence.
+     */
+    @Deprecated(since = "0.4.0")
+    ReplicaObjects leave();
+
+    /**
+     * Does the same as {@link #showPresence}.
+     *
+     * @deprecated Use {@link #showPresence}.
+     */
+    @Deprecated(since = "0.4.0")
     Presence join(Map<String, String> state);
 }

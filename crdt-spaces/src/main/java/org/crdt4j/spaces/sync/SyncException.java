@@ -24,6 +24,13 @@ public final class SyncException extends RuntimeException {
         this.reason = reason;
     }
 
+    /** Creates an exception that concerns all spaces of a device. */
+    @InternalApi
+    public SyncException(SyncReason reason) {
+        super("the spaces are not synchronised: " + reason.message());
+        this.reason = reason;
+    }
+
     /** {@return why the space is not synchronised} */
     public SyncReason reason() {
         return reason;

@@ -194,7 +194,8 @@ final class Story {
                 server.endpoint.accessChanged();
             }
             case SNAPSHOT -> run.stepped().snapshot(space);
-            case PRESENCE -> device.run.space(space).sync().join(Map.of("at", Model.stamp(space) + model.moment()));
+            case PRESENCE ->
+                device.run.space(space).sync().showPresence(Map.of("at", Model.stamp(space) + model.moment()));
         }
     }
 
@@ -283,7 +284,7 @@ final class Story {
         model.allowDrop(device.name, space);
         var sync = device.run.space(space).sync();
         device.run.clientThread.hurry();
-        var unused = random.nextBoolean() ? sync.reset() : sync.leave();
+        var unused = random.nextBoolean() ? sync.reset() : sync.deleteFromDevice();
     }
 
     private long backup() {

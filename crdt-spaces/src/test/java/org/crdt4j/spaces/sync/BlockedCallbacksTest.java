@@ -107,13 +107,13 @@ final class BlockedCallbacksTest {
         CompletableFuture<Void> seen = new CompletableFuture<>();
         server.space("list").set("items").onChange(change -> atServer.complete(null));
         bob.synced("list").set("items").onChange(change -> atBob.complete(null));
-        bob.space("list").sync().join(Map.of()).onChange(others -> {
+        bob.space("list").sync().showPresence(Map.of()).onChange(others -> {
             if (!others.isEmpty()) {
                 seen.complete(null);
             }
         });
         Space list = ann.space("list");
-        list.sync().join(Map.of());
+        list.sync().showPresence(Map.of());
         done(list.sync().confirm(() -> list.<String>set("items").add("milk")));
         done(CompletableFuture.allOf(atServer, atBob, seen));
         assertEquals(calls, blocked.get());
@@ -169,7 +169,7 @@ final class BlockedCallbacksTest {
 
     @Test
     void listenersOfThePresence() {
-        Presence presence = bob.space("lobby").sync().join(Map.of());
+        Presence presence = bob.space("lobby").sync().showPresence(Map.of());
         forMany(unused -> presence.onChange(others -> block()));
         assertOthersAreServed(MANY);
     }

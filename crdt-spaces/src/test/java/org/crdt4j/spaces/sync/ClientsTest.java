@@ -290,7 +290,7 @@ final class ClientsTest {
     void aSpaceThatWasLeftIsNotSynchronisedUntilItsNextUse() {
         add(ann.space("list"), "milk");
         ann.synced("list");
-        bob.synced("list").sync().leave();
+        bob.synced("list").sync().deleteFromDevice();
         bob.synced("another");
         bob.cable().frames.clear();
         done(ann.space("list").sync().confirm(() -> add(ann.space("list"), "tea")));

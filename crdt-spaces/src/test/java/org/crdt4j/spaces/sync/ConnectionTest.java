@@ -190,10 +190,10 @@ final class ConnectionTest {
         Device ann = devices.device("ann", server);
         Device bob = devices.device("bob", devices.server(database));
         devices.access.put("bob list", Access.READ);
-        Presence anns = ann.space("list").sync().join(Map.of("row", "1"));
+        Presence anns = ann.space("list").sync().showPresence(Map.of("row", "1"));
         until(() -> ann.cable().frames.stream().anyMatch(Frame.Here.class::isInstance));
         ann.synced("list");
-        Presence bobs = bob.space("list").sync().join(Map.of());
+        Presence bobs = bob.space("list").sync().showPresence(Map.of());
         until(() -> seen(bobs).equals(List.of("ann{row=1}")) && seen(anns).equals(List.of("bob{}")));
 
         for (int row = 0; row <= 1_000; row++) {
@@ -214,8 +214,8 @@ final class ConnectionTest {
     @Test
     void aRevokedUserNeitherSeesNorIsSeen() {
         Device bob = devices.device("bob", server);
-        Presence anns = devices.device("ann", server).space("list").sync().join(Map.of());
-        Presence bobs = bob.space("list").sync().join(Map.of());
+        Presence anns = devices.device("ann", server).space("list").sync().showPresence(Map.of());
+        Presence bobs = bob.space("list").sync().showPresence(Map.of());
         until(() -> seen(anns).size() + seen(bobs).size() == 2);
         devices.access.put("bob list", Access.NONE);
         bob.cable().frames.clear();
@@ -239,8 +239,8 @@ final class ConnectionTest {
                 .build()) {
             Device ann = devices.device("ann", server);
             Device bob = devices.device(() -> "bob", new Cable(endpoint), new MemoryStore());
-            Presence anns = ann.synced("list").sync().join(Map.of());
-            Presence bobs = bob.synced("list").sync().join(Map.of());
+            Presence anns = ann.synced("list").sync().showPresence(Map.of());
+            Presence bobs = bob.synced("list").sync().showPresence(Map.of());
             until(() -> seen(anns).size() + seen(bobs).size() == 2);
 
             afterNextCheck.set(() -> {
@@ -260,8 +260,8 @@ final class ConnectionTest {
     @Test
     void theClientsOfASilentServerAreForgotten() {
         Server other = devices.server(database);
-        Presence anns = devices.device("ann", server).space("list").sync().join(Map.of());
-        devices.device("bob", other).space("list").sync().join(Map.of());
+        Presence anns = devices.device("ann", server).space("list").sync().showPresence(Map.of());
+        devices.device("bob", other).space("list").sync().showPresence(Map.of());
         until(() -> seen(anns).size() == 1);
         until(() -> {
             server.tick(Duration.ofSeconds(5));

@@ -59,7 +59,8 @@ final class RandomClientsTest {
                 client.cable().cut();
             } else if (choice == 1) {
                 client.spaces().close();
-                clients.set(index, devices.device(() -> "again", client.cable(), client.store()));
+                String user = List.of("ann", "bob", "cy").get(index);
+                clients.set(index, devices.device(() -> user, client.cable(), client.store()));
             } else if (choice < 5) {
                 synchronise(client);
             } else {

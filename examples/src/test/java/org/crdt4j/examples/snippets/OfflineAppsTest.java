@@ -148,9 +148,9 @@ final class OfflineAppsTest {
         assertTrue(screen.contains(Set.of("free beer")));
         assertEquals(Set.of(), news.set("items").elements());
 
-        bob.space("list/family").sync().join(Map.of("row", "7"));
+        bob.space("list/family").sync().showPresence(Map.of("row", "7"));
         // snippet: offline-presence
-        Presence here = family.sync().join(Map.of("row", "0"));
+        Presence here = family.sync().showPresence(Map.of("row", "0"));
         here.onChange(others -> others.forEach(peer -> show.accept(peer.user() + " " + peer.state())));
         here.set(Map.of("row", "3"));
         // end

@@ -30,8 +30,8 @@ final class ClientsOnPostgresTest {
             Devices.Server second = devices.server(fixtures.listening(url), this::polling, limits -> limits);
             Device ann = devices.device("ann", first);
             Device bob = devices.device("bob", second);
-            Presence bobs = bob.synced("list").sync().join(Map.of());
-            ann.synced("list").sync().join(Map.of("row", "1")); // logged in before the time of the servers runs
+            Presence bobs = bob.synced("list").sync().showPresence(Map.of());
+            ann.synced("list").sync().showPresence(Map.of("row", "1")); // logged in before the time of the servers runs
             for (int round = 0; round < 50; round++) {
                 ann.space("list").counter("n").increment();
                 bob.space("list").counter("n").increment();

@@ -88,7 +88,7 @@ final class BlockedCallbacks implements AutoCloseable {
                 yield () -> change(atClient);
             }
             case PRESENCE_LISTENER -> {
-                subscriptions.add(atClient.sync().join(Map.of()).onChange(others -> block.run()));
+                subscriptions.add(atClient.sync().showPresence(Map.of()).onChange(others -> block.run()));
                 yield () -> {};
             }
             case ON_LOST -> revokeWithUnsentChange(atServer, atClient, block);

@@ -73,7 +73,7 @@ final class ClientNode extends Node {
 
     @Override
     void doChores(RandomGenerator random) {
-        SpaceName.SHARED_1.in(spaces).sync().join(Map.of("cursor", String.valueOf(random.nextInt(100))));
+        SpaceName.SHARED_1.in(spaces).sync().showPresence(Map.of("cursor", String.valueOf(random.nextInt(100))));
     }
 
     @Override

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.store.Store;
+
+/**
+ * Finds what other programs have written to the store of the device, since they may end before they have sent it. A loaded space reports what
+ * it reads, and the feed of the store names the other spaces. The public methods are thread-safe; the client's queue owns the state.
+ */
+public final class OtherPrograms {
+
+    private static final int PAGE = 500;
+
+    private final Client client;
+    private final AtomicBoolean isCheckPosted = new AtomicBoolean();
+    private boolean isShared;
+    private long position;
+
+    OtherPrograms(Client client) {
+        this.client = client;
+    }
+
+    /** Takes the news that a read of the store has taken a loaded space from one version to another. */
+    public void read(String space, VersionVector before, VersionVector after) {
+        Track track = client.tracks.byName.get(space);
+        if (track != null
+                && client.tracks.hasOwnEvents(
+                        track, before.join(track.cursor.signed().version()), after)) {
+            client.edited(space);
+        }
+    }
+
+    /** Takes the news that a space was loaded up to a head. */
+    public void loaded(String space, Store.Head head) {
+        Track track = client.tracks.byName.get(space);
+        int known = track == null ? head.generation() : track.cursor.generation();
+        if (track != null && (known == Cursor.ANY ? head.position() > 0 : known != head.generation())) {
+            client.post(() -> attempt(() -> client.tracks.catchUp(track, head.generation())));
+        }
+    }
+
+    /** Sets aside what a replica has beyond the stored version, since another program has deleted its space from the device. */
+    public void deleted(String space, Replica closing, VersionVector stored) {
+        client.unsent.setAsideLate(space, Reasons.DROPPED_BY_ANOTHER, -1, closing, stored);
+    }
+
+    /** Looks soon at the spaces that are not loaded. */
+    public void checkSoon() {
+        if (isCheckPosted.compareAndSet(false, true)) {
+            client.post(() -> {
+                isCheckPosted.set(false);
+                attempt(this::check);
+            });
+        }
+    }
+
+    /* A failure must not end the connection. The next poll tries again. */
+    private static void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException failure) {
+            Client.LOGGER.log(Level.DEBUG, "the changes of other programs cannot be read now", failure);
+        }
+    }
+
+    /** Looks at the spaces that have changed since the last call. */
+    void check() {
+        Store store = client.spaces.deviceStore();
+        /* Reading the feed writes to the store. A store that two programs never had open at once has only one identity. */
+        isShared = isShared || store.identities().size() > 1;
+        if (!isShared) {
+            return;
+        }
+        boolean hasDeletion = false;
+        for (List<Store.Changed> page = store.feed(position, PAGE);
+                !page.isEmpty();
+                page = store.feed(position, PAGE)) {
+            for (Store.Changed changed : page) {
+                hasDeletion |= changed.head().generation() > 0 && isOfAnotherGeneration(changed);
+                if (changed.head().position() > 0 && !client.spaces.isLoaded(changed.space())) {
+                    client.tracks.compare(changed.space(), changed.head());
+                } else {
+                    client.spaces.refresh(changed.space(), changed.head().tag());
+                }
+                position = changed.position();
+            }
+        }
+        if (hasDeletion) {
+            client.shelf.load();
+        }
+    }
+
+    private boolean isOfAnotherGeneration(Store.Changed changed) {
+        Track track = client.tracks.byName.get(changed.space());
+        return track == null || track.cursor.generation() != changed.head().generation();
+    }
+}

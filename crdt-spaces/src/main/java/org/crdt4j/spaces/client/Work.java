@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.spaces.protocol.Input;
+import org.crdt4j.spaces.protocol.Output;
+import org.crdt4j.spaces.protocol.VersionDiff;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncReason;
+
+/**
+ * The description of changes that were set aside. The changes themselves are stored beside it.
+ *
+ * @param mark the name under which it is stored
+ * @param generation of the space at the server; -1 if the device has never had an answer
+ * @param base the version on which the changes were made
+ */
+record Work(
+        String mark,
+        String space,
+        SyncReason reason,
+        Instant time,
+        int generation,
+        VersionVector base,
+        Set<String> objects) {
+
+    private static final int FORMAT = 1;
+
+    /** Whether it is sent when the user may write to its space again. */
+    boolean awaitsAccess() {
+        return reason.kind() == SyncReason.Kind.NO_ACCESS;
+    }
+
+    Work withReason(SyncReason newReason) {
+        return new Work(mark, space, newReason, time, generation, base, objects);
+    }
+
+    byte[] toBytes() {
+        Output out = new Output().count(FORMAT).text(space).reason(reason);
+        out.number(time.toEpochMilli()).count(generation + 1L);
+        VersionDiff.between(VersionVector.empty(), base).write(out);
+        out.count(objects.size());
+        objects.forEach(out::text);
+        return out.toBytes();
+    }
+
+    static Work of(Store.Mark mark) {
+        try {
+            Input in = new Input(mark.value());
+            if (in.count() == FORMAT) {
+                return read(mark.name(), in, mark.value().length);
+            }
+        } catch (CorruptDataException damaged) { // reported below
+        }
+        throw new CorruptDataException("the work that was set aside as '" + mark.name()
+                + "' is damaged, or was written by a newer version of crdt4j");
+    }
+
+    private static Work read(String mark, Input in, int size) {
+        String space = in.text(size);
+        SyncReason reason = in.reason(size);
+        Instant time = Instant.ofEpochMilli(in.number());
+        int generation = in.count(Integer.MAX_VALUE) - 1;
+        VersionVector base = VersionDiff.read(in).applyTo(VersionVector.empty());
+        Set<String> objects = new TreeSet<>();
+        for (int left = in.count(size); left > 0; left--) {
+            objects.add(in.text(size));
+        }
+        return new Work(mark, space, reason, time, generation, base, Collections.unmodifiableSet(objects));
+    }
+}

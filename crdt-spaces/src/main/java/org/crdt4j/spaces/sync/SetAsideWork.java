@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+import java.time.Instant;
+import java.util.Set;
+import org.crdt4j.replica.ReplicaObjects;
+
+/**
+ * Changes of the user that the server has not stored, and that are no longer part of their space: it was revoked, deleted or reset, or a rule
+ * has refused them. They stay in the store of the device, also after a restart, until they are {@linkplain #discard discarded}.
+ *
+ * <p>Work with the reason {@link SyncReason.Kind#NO_ACCESS} returns to its space and is sent as soon as the user may write again. Other work
+ * is never sent; read it, and repeat the changes that the user still wants. Applications do not implement this interface. Thread-safe.
+ */
+public interface SetAsideWork {
+
+    /** {@return the name of the space} */
+    String space();
+
+    /** {@return why the changes were set aside} */
+    SyncReason reason();
+
+    /** {@return when they were set aside} */
+    Instant time();
+
+    /** {@return the sorted names of the objects that were changed} This includes objects from which the user has only removed something. */
+    Set<String> objects();
+
+    /**
+     * Returns the objects with only what these changes have written: the entries that were put, the fields that were set, the text that was
+     * typed. What the server already had is absent.
+     *
+     * @return a copy in memory, for reading
+     * @throws IllegalStateException if the work has been discarded, or has returned to its space
+     */
+    ReplicaObjects read();
+
+    /** Deletes the changes from the device. It does nothing if they are gone. */
+    void discard();
+}

@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.done;
+import static org.crdt4j.faults.Processes.stored;
+import static org.crdt4j.spaces.sync.ClientsTest.add;
+import static org.crdt4j.spaces.sync.ClientsTest.items;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.faults.Cable;
+import org.crdt4j.faults.Devices;
+import org.crdt4j.faults.Devices.Device;
+import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.faults.Line;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.SpacesBuilder;
+import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncReason.Kind;
+import org.crdt4j.spaces.sync.SyncStatus.State;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Unsent changes outlive their space, and a store belongs to one user. */
+final class SetAsideTest {
+
+    private final Devices devices = new Devices();
+    private final Server server = devices.server(new MemoryStore());
+    private final Device ann = devices.device("ann", server);
+    private final Device bob = devices.device("bob", server);
+
+    @AfterEach
+    void close() {
+        devices.close();
+    }
+
+    private void bobWorksOffline() {
+        Space anns = ann.space("job");
+        done(anns.sync().confirm(() -> {
+            add(anns, "secret item");
+            add(anns, "obsolete");
+            anns.text("note").append("secret text.");
+            anns.<String>movableList("steps").add("secret step");
+            anns.<String, String>map("fields").put("price", "secret price");
+        }));
+        Space job = bob.synced("job");
+        bob.goOffline("job");
+        stored(job, () -> {
+            add(job, "ladder");
+            job.set("items").remove("obsolete");
+            job.text("note").insert(6, " [checked]");
+            job.<String>movableList("steps").add("climb");
+            job.<String, String>map("fields").put("roof", "leaks");
+            job.counter("hours").increment(3);
+        });
+    }
+
+    private void revoke() {
+        devices.access.put("bob job", Access.NONE);
+        bob.goOnline();
+        bob.await("job", State.DENIED);
+    }
+
+    private void grant(Access access) {
+        devices.access.put("bob job", access);
+        server.endpoint().accessChanged("job");
+    }
+
+    private Device restart(Device device, String user) {
+        device.spaces().close();
+        return devices.device(() -> user, new Cable(server.endpoint()), device.store());
+    }
+
+    private static SetAsideWork onlyWork(Device device, Kind kind) {
+        List<SetAsideWork> all = device.spaces().sync().setAside();
+        assertEquals(
+                List.of(kind), all.stream().map(work -> work.reason().kind()).toList());
+        return all.get(0);
+    }
+
+    private static void assertHasOnlyTheWorkOfBob(SetAsideWork work) {
+        assertEquals("job", work.space());
+        assertEquals(Set.of("fields", "hours", "items", "note", "steps"), work.objects());
+        ReplicaObjects copy = work.read();
+        assertEquals(Set.of("ladder"), copy.set("items").elements());
+        assertEquals(" [checked]", copy.text("note").toString());
+        assertEquals(List.of("climb"), copy.movableList("steps").elements());
+        assertEquals(Map.of("roof", "leaks"), copy.map("fields").snapshot());
+        assertEquals(3, copy.counter("hours").value());
+    }
+
+    private static void assertKeepsNothingOfOthers(Store store) {
+        assertEquals(List.of(), store.list("", "", 10));
+        for (Store.Mark mark : store.marks(Secrets.SPACE, "", "", 100)) {
+            assertFalse(new String(mark.value(), StandardCharsets.ISO_8859_1).contains("secret"), mark.name());
+        }
+    }
+
+    private void assertServerHasBoth() {
+        Space job = server.space("job");
+        assertEquals(Set.of("secret item", "ladder"), items(job));
+        assertEquals("secret [checked] text.", job.text("note").toString());
+        assertEquals(List.of("secret step", "climb"), job.movableList("steps").elements());
+        assertEquals(3, job.counter("hours").value());
+    }
+
+    @Test
+    void revokedWorkSurvivesARestartAndGoesUpWithoutAUseOfItsSpace() {
+        bobWorksOffline();
+        revoke();
+        assertEquals(1, bob.space("job").sync().report().setAside());
+        assertEquals(State.DENIED, bob.spaces().sync().report().state());
+
+        Device again = restart(bob, "bob");
+        assertHasOnlyTheWorkOfBob(onlyWork(again, Kind.NO_ACCESS));
+        assertKeepsNothingOfOthers(again.store());
+        until(() -> again.spaces().sync().report().state() == State.DENIED);
+        grant(Access.WRITE);
+        until(() -> again.spaces().sync().report().state() == State.STORED);
+        assertServerHasBoth();
+        assertEquals(List.of(), again.spaces().sync().setAside());
+    }
+
+    @Test
+    void workThatIsOnlyInASnapshotIsSeparatedToo() {
+        bobWorksOffline();
+        Space job = bob.space("job");
+        List<byte[]> state = new ArrayList<>();
+        try (Replica copy = Replica.builder("copy").open()) {
+            bob.store()
+                    .read("job", 0)
+                    .entries()
+                    .forEach(entry -> ReplicaLog.of(copy).replay(Entries.unpack(entry.data())));
+            copy.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
+        }
+        bob.spaces().close();
+        assertTrue(bob.store().snapshot(job.name(), bob.store().read("job", 0).head(), Entries.pack(state)));
+        devices.access.put("bob job", Access.NONE);
+
+        Device again = restart(bob, "bob");
+        again.await("job", State.DENIED);
+        assertHasOnlyTheWorkOfBob(onlyWork(again, Kind.NO_ACCESS));
+        assertKeepsNothingOfOthers(again.store());
+        grant(Access.WRITE);
+        until(() -> again.spaces().sync().report().state() == State.STORED);
+        assertServerHasBoth();
+    }
+
+    @Test
+    void workWaitsWhileTheUserMayOnlyRead() {
+        bobWorksOffline();
+        revoke();
+        grant(Access.READ);
+        assertEquals(Set.of("secret item", "obsolete"), items(bob.synced("job")));
+        onlyWork(bob, Kind.NO_ACCESS);
+        assertEquals(Kind.NO_ACCESS, ReportsTest.kindOf(bob.spaces().sync().sendAll(Duration.ofHours(1))));
+
+        bob.goOffline("job");
+        devices.access.clear();
+        bob.goOnline();
+        until(() -> items(server.space("job")).contains("ladder"));
+        bob.synced("job");
+        assertServerHasBoth();
+    }
+
+    @Test
+    void revokedWorkDoesNotEnterASpaceThatWasDeletedMeanwhile() {
+        bobWorksOffline();
+        revoke();
+        server.space("job").delete();
+        grant(Access.WRITE);
+        bob.synced("job");
+        assertHasOnlyTheWorkOfBob(onlyWork(bob, Kind.DELETED));
+        assertEquals(Set.of(), items(server.space("job")));
+    }
+
+    @Test
+    void workOfADeletedSpaceStaysUntilItIsDiscarded() {
+        bobWorksOffline();
+        server.space("job").delete();
+        bob.goOnline();
+        until(() -> !bob.losses().isEmpty());
+        Device again = restart(bob, "bob");
+        assertEquals(Set.of(), items(again.synced("job")));
+        SetAsideWork work = onlyWork(again, Kind.DELETED);
+        assertHasOnlyTheWorkOfBob(work);
+
+        work.discard();
+        work.discard();
+        assertEquals(0, again.spaces().sync().report().setAside());
+        assertThrows(IllegalStateException.class, work::read);
+        assertEquals(List.of(), restart(again, "bob").spaces().sync().setAside());
+    }
+
+    @Test
+    void aResetSetsWorkAsideAndNeverSendsIt() {
+        bobWorksOffline();
+        assertEquals(
+                Set.of("secret item", "ladder"),
+                bob.space("job").sync().reset().set("items").elements());
+        bob.goOnline();
+        assertEquals(Set.of("secret item", "obsolete"), items(bob.synced("job")));
+        assertHasOnlyTheWorkOfBob(onlyWork(bob, Kind.RESET));
+        assertEquals(1, bob.space("job").sync().setAside().size());
+        assertEquals(List.of(), bob.space("other").sync().setAside());
+    }
+
+    @Test
+    void nothingIsSetAsideIfAllWasSentOrTheApplicationDeletesIt() {
+        bobWorksOffline();
+        bob.space("job").sync().deleteFromDevice();
+        ann.space("job").sync().reset();
+        assertEquals(List.of(), bob.spaces().sync().setAside());
+        assertEquals(List.of(), ann.spaces().sync().setAside());
+    }
+
+    @Test
+    void aChangeThatIsMadeWhileTheSpaceLeavesIsKeptToo() {
+        bobWorksOffline();
+        Line.Held deletion = bob.line().holdBefore("delete");
+        devices.access.put("bob job", Access.NONE);
+        bob.goOnline();
+        deletion.awaitArrival();
+        stored(bob.space("job"), () -> add(bob.space("job"), "rope"));
+        deletion.resume();
+        until(() -> bob.spaces().sync().setAside().size() == 2);
+
+        grant(Access.WRITE);
+        until(() -> items(server.space("job")).equals(Set.of("secret item", "ladder", "rope")));
+    }
+
+    @Test
+    void anotherUserNeitherSignsNorDropsAnything() {
+        bobWorksOffline();
+        devices.access.put("eve job", Access.NONE);
+        for (String user : List.of("ann", "eve")) {
+            Device other = restart(bob, user);
+            assertEquals(
+                    Kind.OTHER_USER,
+                    ReportsTest.kindOf(other.space("job").sync().synced()));
+            assertTrue(other.space("job").sync().report().hasReason(Kind.OTHER_USER));
+            assertFalse(other.cable().frames.stream().anyMatch(Frame.Sync.class::isInstance));
+            other.spaces().close();
+        }
+        restart(bob, "bob").synced("job");
+        assertServerHasBoth();
+    }
+
+    @Test
+    void aStorePassesToARenamedUserOnRequest() {
+        bobWorksOffline();
+        Device renamed = restart(bob, "robert");
+        until(() -> renamed.spaces().sync().report().hasReason(Kind.OTHER_USER));
+        renamed.spaces().sync().forgetUser();
+        renamed.synced("job");
+        assertServerHasBoth();
+    }
+
+    @Test
+    void aNamedUserIsCheckedWithoutANetwork() {
+        bobWorksOffline();
+        bob.spaces().close();
+        SpacesBuilder builder = Spaces.builder("device").server(bob.cable(), () -> "token");
+        builder.store(new Line(bob.store()).store()).user("ann");
+        assertEquals(
+                Kind.OTHER_USER,
+                assertThrows(SyncException.class, builder::open).reason().kind());
+        try (Spaces again =
+                builder.store(new Line(bob.store()).store()).user("bob").open()) {
+            assertTrue(again.sync().report().status().hasUnsent());
+        }
+    }
+}
