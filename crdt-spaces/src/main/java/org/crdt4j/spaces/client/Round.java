@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
@@ -37,11 +36,12 @@ final class Round {
     private boolean awaitsAnswer;
     private Frame.@Nullable State state;
     private @Nullable SyncReason explanation;
-    private final ByteArrayOutputStream changes = new ByteArrayOutputStream(0);
+    private final Download changes;
 
     Round(Client client, Track track) {
         this.client = client;
         this.track = track;
+        changes = new Download(client, track);
         drops = track.drops.get();
     }
 
@@ -125,6 +125,7 @@ final class Round {
                     VersionDiff.between(signed.version(), loaded.replica().version());
             Frame.Sync sync = new Frame.Sync(
                     track.space, track.server == null ? signed : null, !track.covered.isEmpty(), has, part);
+            changes.prepare(loaded.head().generation());
             after(loaded.confirmation(), () -> send(sync));
             return true;
         });
@@ -141,6 +142,7 @@ final class Round {
             client.rounds.ended(this, true);
         } else {
             awaitsAnswer = true;
+            changes.announce();
             client.connection.send(sync);
         }
     }
@@ -183,7 +185,7 @@ final class Round {
         if (!awaitsAnswer || answer == null || data.length > answer.totalBytes() - changes.size()) {
             throw Rounds.outOfPlace();
         }
-        changes.writeBytes(data);
+        changes.take(data);
         awaitsAnswer = changes.size() < answer.totalBytes();
         if (track.parts.isEmpty()) {
             track.doneBytes = awaitsAnswer ? changes.size() : 0;
@@ -201,8 +203,8 @@ final class Round {
         VersionVector known = answer.keepsSigned() ? before.signed().version() : VersionVector.empty();
         VersionVector server = answer.version().applyTo(known);
         SignedVersion signed = new SignedVersion(answer.generation(), known.join(server), answer.signature());
-        List<byte[]> messages = Frames.unpack(changes.toByteArray());
         client.spaces.use(track.space, loaded -> {
+            List<byte[]> messages = changes.messages(ReplicaLog.of(loaded.replica()));
             /* first, so that it is in the commit of the changes */
             client.tracks.move(track, new Cursor(loaded.head().generation(), signed, Frame.NO_TAG, before.sentUpTo()));
             String problem = messages.isEmpty() ? null : loaded.receive(messages);
@@ -222,6 +224,7 @@ final class Round {
     }
 
     private void finish(Frame.State answer, VersionVector server) {
+        HeldBlocks.discard(client, track);
         boolean hasGoneBack = track.server != null && !server.covers(track.server);
         boolean mayWrite = answer.verdict() != Frame.Verdict.READ_ONLY;
         if (mayWrite != track.mayWrite || hasGoneBack) {
@@ -271,6 +274,11 @@ final class Round {
         }
     }
 
+    /** Keeps what has come of the answer, for the next attempt. */
+    void broken() {
+        changes.save();
+    }
+
     void declined(Frame.Why why) {
         if (!awaitsAnswer) {
             throw Rounds.outOfPlace();
@@ -278,6 +286,11 @@ final class Round {
         awaitsAnswer = false;
         attempt(() -> {
             track.startOver();
+            if (why == Frame.Why.LATER) {
+                broken();
+            } else if (why == Frame.Why.NO_ACCESS) {
+                HeldBlocks.discard(client, track);
+            }
             switch (why) {
                 case NO_ACCESS -> deny();
                 case DELETED -> restart(SpaceHost.Cause.DELETED, Reasons.DELETED);

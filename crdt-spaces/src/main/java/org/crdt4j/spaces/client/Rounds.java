@@ -133,6 +133,7 @@ final class Rounds {
     }
 
     void disconnected() {
+        open.values().forEach(Round::broken);
         open.clear();
         due.clear();
         unchecked.clear();

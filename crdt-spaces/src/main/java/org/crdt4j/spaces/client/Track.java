@@ -62,6 +62,9 @@ final class Track {
     @Nullable
     VersionVector server;
 
+    /** False once the device is known to have no blocks of an unfinished download. */
+    boolean mayHoldBlocks = true;
+
     boolean mayWrite;
     boolean isDenied;
     boolean hasSynced;

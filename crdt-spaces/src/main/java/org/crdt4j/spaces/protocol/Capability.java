@@ -18,7 +18,10 @@ public enum Capability {
     REASONS(0),
 
     /** The server may send {@link Frame.Classes}. */
-    CLASSES(10);
+    CLASSES(10),
+
+    /** The server may send large changes in blocks, and the client may send {@link Frame.Held}. */
+    BLOCKS(20);
 
     private final long mask;
 

@@ -27,6 +27,9 @@ public sealed interface Frame {
     /** Stands for the tag of a space about which the client has to ask. */
     long NO_TAG = -1;
 
+    /** The most keys in a {@link Held}. */
+    int MAX_HELD = 16_384;
+
     /** The most bytes of a token. */
     int MAX_TOKEN_BYTES = 16 << 10;
 
@@ -55,6 +58,9 @@ public sealed interface Frame {
      */
     record Sync(String space, @Nullable SignedVersion signed, boolean isFresh, VersionDiff has, byte[] upload)
             implements Frame {}
+
+    /** The blocks that the client has from broken downloads of the space of the next {@link Sync}. */
+    record Held(List<Block.Key> keys) implements Frame {}
 
     /** The client no longer watches a space. */
     record Leave(String space) implements Frame {}

@@ -17,6 +17,7 @@ public final class Frames {
     private static final int SYNC = 4;
     private static final int LEAVE = 5;
     private static final int HERE = 6;
+    private static final int HELD = 30;
     private static final int WELCOME = 65;
     private static final int TIME = 66;
     private static final int RENEW = 67;
@@ -49,6 +50,9 @@ public final class Frames {
             out.count(WATCH).names(watch.spaces()).numbers(watch.digests());
         } else if (frame instanceof Frame.Sync sync) {
             write(sync, out.count(SYNC));
+        } else if (frame instanceof Frame.Held held) {
+            out.count(HELD).count(held.keys().size());
+            held.keys().forEach(key -> out.number(key.high()).number(key.low()));
         } else if (frame instanceof Frame.Leave leave) {
             out.count(LEAVE).text(leave.space());
         } else if (frame instanceof Frame.Here here) {
@@ -122,6 +126,7 @@ public final class Frames {
             case TOKEN -> new Frame.Token(in.text(Frame.MAX_TOKEN_BYTES));
             case WATCH -> readWatch(in);
             case SYNC -> readSync(in);
+            case HELD -> readHeld(in);
             case LEAVE -> new Frame.Leave(in.name());
             case HERE -> new Frame.Here(in.name(), in.presence());
             case WELCOME -> new Frame.Welcome(in.count(Integer.MAX_VALUE), in.number());
@@ -165,6 +170,14 @@ public final class Frames {
         int flags = in.count(FRESH | WITH_SIGNED_VERSION);
         SignedVersion signed = (flags & WITH_SIGNED_VERSION) == 0 ? null : SignedVersion.read(in);
         return new Frame.Sync(space, signed, (flags & FRESH) != 0, VersionDiff.read(in), in.rest());
+    }
+
+    private static Frame readHeld(Input in) {
+        List<Block.Key> keys = new ArrayList<>();
+        for (int left = in.count(Frame.MAX_HELD); left > 0; left--) {
+            keys.add(new Block.Key(in.number(), in.number()));
+        }
+        return new Frame.Held(keys);
     }
 
     private static Frame readTags(Input in) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -16,8 +16,8 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Generation;
+import org.crdt4j.spaces.protocol.Changes;
 import org.crdt4j.spaces.protocol.Frame;
-import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.store.Store;
@@ -71,8 +71,7 @@ final class Exchange {
      *
      * @param stored nothing may be sent before it completes
      */
-    @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
-    record Reply(Frame.State state, byte[] changes, CompletableFuture<Void> stored) {}
+    record Reply(Frame.State state, Changes rest, CompletableFuture<Void> stored) {}
 
     private final Hub hub;
     private final Watch watch;
@@ -235,19 +234,20 @@ final class Exchange {
         };
     }
 
-    /** Returns what the client lacks now. The state has its first bytes. */
-    Reply reply(int firstBytes) {
+    /** Returns what the client lacks now, or nothing if that has to wait for its turn. The state has its first bytes. */
+    Optional<Reply> reply(Delivery delivery, int firstBytes) {
         Long hint = watch.takeHint();
         if (hint != null) {
             hub.spaces.refresh(space, hint);
         }
         return hub.spaces.use(space, loaded -> {
             checkGeneration(loaded);
-            LoadedSpace.AtHead<ReplicaLog.Download> content =
-                    loaded.atHead(replica -> ReplicaLog.of(replica).download(has));
-            ReplicaLog.Download download = content.result();
+            LoadedSpace.AtHead<Optional<VersionVector>> content = loaded.atHead(replica -> delivery.find(loaded, has));
+            if (content.result().isEmpty()) {
+                return Optional.empty();
+            }
             Store.Head head = content.head();
-            VersionVector version = download.version();
+            VersionVector version = content.result().get();
             checkUpload(version);
             if (!version.isEmpty()) {
                 hub.spaces.expectLateChanges(loaded);
@@ -257,7 +257,7 @@ final class Exchange {
             SignedVersion signed = hub.signer.sign(space, loaded.generation(), before.join(version));
             watch.generation = loaded.generation();
             remember(signed, version, head);
-            byte[] changes = Frames.pack(download.messages());
+            Changes changes = delivery.changes(ReplicaLog.of(loaded.replica()));
             CompletableFuture<Void> stored = loaded.confirmation();
             /* The tag is sent only if the reply matches that commit. A client that has more would not notice a restore to it. */
             Frame.State state = new Frame.State(
@@ -269,9 +269,9 @@ final class Exchange {
                     keepsSigned,
                     VersionDiff.between(before, version),
                     signed.signature(),
-                    changes.length,
-                    Arrays.copyOf(changes, Math.min(changes.length, firstBytes)));
-            return new Reply(state, changes, stored);
+                    changes.left(),
+                    changes.take(firstBytes));
+            return Optional.of(new Reply(state, changes, stored));
         });
     }
 

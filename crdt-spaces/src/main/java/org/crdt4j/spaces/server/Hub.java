@@ -48,8 +48,8 @@ public final class Hub implements SocketEndpoint {
     final Rooms rooms = new Rooms(this);
     final Refusals refusals = new Refusals(this::now);
 
-    /** The size of the answers that wait in all outboxes. */
-    final AtomicLong waitingBytes = new AtomicLong();
+    final Turns mediumDownloads;
+    final Turns largeDownloads;
 
     /** An estimate of the heap of all watches. */
     final AtomicLong watchBytes = new AtomicLong();
@@ -73,6 +73,9 @@ public final class Hub implements SocketEndpoint {
     public Hub(SpaceHost spaces, Rules rules) {
         this.spaces = spaces;
         this.rules = rules;
+        long quarter = rules.maxTotalWaitingBytes() / 4;
+        mediumDownloads = new Turns(quarter, rules.maxWaitingBytes());
+        largeDownloads = new Turns(3 * quarter, rules.maxWaitingBytes());
         signer = new VersionSigner(spaces.store());
         pollSoon = SerialQueue.on(spaces.threads().connections).coalescing(this::poll);
         news = spaces.store().listen(new News());

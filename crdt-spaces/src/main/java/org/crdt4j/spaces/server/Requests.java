@@ -2,10 +2,15 @@
 package org.crdt4j.spaces.server;
 
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.crdt4j.spaces.protocol.Block;
 import org.crdt4j.spaces.protocol.Capability;
+import org.crdt4j.spaces.protocol.Changes;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.SyncReason;
@@ -23,21 +28,31 @@ final class Requests {
     /* The answers take turns, with one frame each. */
     private final Deque<Answer> outbox = new ArrayDeque<>(2);
     private int open;
-    private long waitingBytes;
+
+    /* the deliveries of the open requests */
+    private final Map<Watch, Delivery> deliveries = new HashMap<>(2);
+
+    /* the blocks that the client has shown for its next request */
+    private List<Block.Key> held = List.of();
+
+    /* whether the socket may still have bytes of a download that has had a turn */
+    private boolean hasSeat;
 
     /** An answer whose changes are stored. */
     private static final class Answer {
         final @Nullable Watch watch;
         final Frame first;
-        final byte[] changes;
+        final Changes rest;
+        boolean hasBegun;
 
-        /* -1 before the first frame */
-        int sent = -1;
+        Answer(@Nullable Watch watch, Frame.Declined declined) {
+            this(watch, declined, Changes.of(List.of()));
+        }
 
-        Answer(@Nullable Watch watch, Frame first, byte[] changes) {
+        Answer(@Nullable Watch watch, Frame first, Changes rest) {
             this.watch = watch;
             this.first = first;
-            this.changes = changes;
+            this.rest = rest;
         }
     }
 
@@ -47,13 +62,21 @@ final class Requests {
         this.watches = watches;
     }
 
+    /** Takes the blocks for the next request. The open requests together keep no more keys than one frame may have. */
+    void expect(Frame.Held blocks) {
+        int kept = deliveries.values().stream().mapToInt(Delivery::heldKeys).sum();
+        held = List.copyOf(blocks.keys().subList(0, Math.min(blocks.keys().size(), Frame.MAX_HELD - kept)));
+    }
+
     void begin(Frame.Sync sync) {
+        List<Block.Key> blocks = held;
+        held = List.of();
         Watch watch = watches.of(sync.space());
         if (++open > Frame.WINDOW || (watch != null && watch.isAsking)) {
             throw new Violation("the client does not wait for its answers");
         } else if (watch == null) {
             explain(sync.space(), new Exchange.Decline(Frame.Why.TOO_MANY));
-            outbox.add(new Answer(null, new Frame.Declined(sync.space(), Frame.Why.TOO_MANY), new byte[0]));
+            outbox.add(new Answer(null, new Frame.Declined(sync.space(), Frame.Why.TOO_MANY)));
             return;
         }
         watch.isAsking = true;
@@ -63,18 +86,20 @@ final class Requests {
         }
         attempt(watch, () -> {
             Exchange exchange = new Exchange(hub, watch);
+            Runnable again = session.coalescing(() -> attempt(watch, () -> answer(watch, exchange)));
+            deliveries.put(watch, new Delivery(hub, session, blocks, again));
             after(exchange.take(sync), watch, () -> answer(watch, exchange));
         });
     }
 
     private void answer(Watch watch, Exchange exchange) {
-        Exchange.Reply reply = exchange.reply(CHUNK_BYTES);
-        int bytes = reply.changes().length;
-        if (bytes > CHUNK_BYTES && !fits(bytes)) {
-            session.allowance.spendAtMost(bytes);
-            throw Exchange.Decline.later(SyncReason.Kind.LIMIT, "too many large answers are waiting");
+        Delivery delivery = Objects.requireNonNull(deliveries.get(watch));
+        Exchange.Reply reply = exchange.reply(delivery, CHUNK_BYTES).orElse(null);
+        hasSeat |= delivery.hasTurn();
+        if (reply == null) {
+            session.delays.end(watch.space); // it waits for its turn, and not for the database
+            return;
         }
-        count(bytes);
         var unused = reply.stored()
                 .whenComplete((stored, failure) -> session.execute(() -> {
                     if (failure == null) {
@@ -83,24 +108,11 @@ final class Requests {
                         if (refusal != null) {
                             session.explain(watch.space, refusal);
                         }
-                        outbox.add(new Answer(watch, reply.state(), reply.changes()));
+                        outbox.add(new Answer(watch, reply.state(), reply.rest()));
                     } else {
-                        count(-bytes);
                         notStored(watch);
                     }
                 }));
-    }
-
-    /* One answer always fits, whatever its size. */
-    private boolean fits(int bytes) {
-        long total = hub.waitingBytes.get();
-        return (waitingBytes <= CHUNK_BYTES || waitingBytes + bytes <= hub.rules.maxWaitingBytes())
-                && total <= hub.rules.maxTotalWaitingBytes();
-    }
-
-    private void count(long bytes) {
-        waitingBytes += bytes;
-        hub.waitingBytes.addAndGet(bytes);
     }
 
     private void after(CompletableFuture<Void> stored, Watch watch, Runnable step) {
@@ -142,6 +154,7 @@ final class Requests {
 
     private void decline(Watch watch, Exchange.Decline declined) {
         Frame.Why why = declined.why;
+        endDelivery(watch);
         session.delays.end(watch.space);
         explain(watch.space, declined);
         watch.forgetSigned();
@@ -152,11 +165,12 @@ final class Requests {
         if (why == Frame.Why.NO_ACCESS || why == Frame.Why.DELETED) {
             watches.admit(watch, false); // the space leaves the device
         }
-        outbox.add(new Answer(watch, new Frame.Declined(watch.space, why), new byte[0]));
+        outbox.add(new Answer(watch, new Frame.Declined(watch.space, why)));
     }
 
     /** Sends as much as the client may get; returns whether that is all. */
     boolean send() {
+        endOverdueTurns();
         while (!outbox.isEmpty() && session.hasRoom()) {
             Answer answer = outbox.remove();
             Watch watch = answer.watch;
@@ -164,27 +178,50 @@ final class Requests {
                 session.send(answer.first);
                 finish(watch);
             } else {
-                count(-answer.changes.length);
                 attempt(watch, () -> sendNext(watch, answer));
             }
         }
-        return outbox.isEmpty();
+        if (hasSeat && session.isDrained()) {
+            giveUpSeat();
+            hasSeat = deliveries.values().stream().anyMatch(Delivery::hasTurn);
+        }
+        return outbox.isEmpty() && !hasSeat;
+    }
+
+    /* A slow client must not hold up the others. It comes again, and goes on where it has stopped if it can. */
+    private void endOverdueTurns() {
+        for (Answer answer : hasSeat ? List.copyOf(outbox) : List.<Answer>of()) {
+            Watch watch = answer.watch;
+            Delivery delivery = deliveries.get(watch);
+            if (watch != null && delivery != null && delivery.isOverdue()) {
+                outbox.remove(answer);
+                decline(watch, Exchange.Decline.later(SyncReason.Kind.LIMIT, "other downloads have their turn now"));
+            }
+        }
+    }
+
+    private void giveUpSeat() {
+        hub.mediumDownloads.drained(session);
+        hub.largeDownloads.drained(session);
+    }
+
+    private void endDelivery(Watch watch) {
+        Delivery delivery = deliveries.remove(watch);
+        if (delivery != null) {
+            hasSeat |= delivery.hasTurn();
+            delivery.end();
+        }
     }
 
     /* Access may have ended since the request. An answer without changes, such as the confirmation of an upload, shows no content. */
     private void sendNext(Watch watch, Answer answer) {
-        if (answer.changes.length > 0 && session.access(watch.space) == Access.NONE) {
+        boolean hasContent = answer.first instanceof Frame.State state && state.totalBytes() > 0;
+        if (hasContent && session.access(watch.space) == Access.NONE) {
             throw new Exchange.Decline(Frame.Why.NO_ACCESS);
         }
-        int from = Math.max(0, answer.sent);
-        int to = (int) Math.min(answer.changes.length, (long) from + CHUNK_BYTES);
-        session.send(
-                answer.sent < 0
-                        ? answer.first
-                        : new Frame.More(watch.space, Arrays.copyOfRange(answer.changes, from, to)));
-        answer.sent = to;
-        if (to < answer.changes.length) {
-            count(answer.changes.length);
+        session.send(answer.hasBegun ? new Frame.More(watch.space, answer.rest.take(CHUNK_BYTES)) : answer.first);
+        answer.hasBegun = true;
+        if (answer.rest.left() > 0) {
             outbox.add(answer);
         } else {
             finish(watch);
@@ -194,13 +231,16 @@ final class Requests {
     private void finish(@Nullable Watch watch) {
         open--;
         if (watch != null) {
+            endDelivery(watch);
             watch.isAsking = false;
             session.markDue(watch);
         }
     }
 
     void close() {
-        count(-waitingBytes);
+        deliveries.values().forEach(Delivery::end);
+        deliveries.clear();
+        giveUpSeat();
         outbox.clear();
     }
 }

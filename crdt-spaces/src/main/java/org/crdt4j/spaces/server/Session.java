@@ -41,7 +41,7 @@ final class Session implements QueuedSession {
     private static final int BEAT_TICKS = 15 * Rules.TICKS_A_SECOND;
 
     /* The socket gets at most this much, so that a small answer need not wait for a large one. */
-    private static final int QUEUED_BYTES = 1 << 20;
+    static final int QUEUED_BYTES = 1 << 20;
 
     final Allowance allowance;
     final Watches watches;
@@ -144,6 +144,8 @@ final class Session implements QueuedSession {
             send(watches.compare(watch));
         } else if (frame instanceof Frame.Here here) {
             watches.visit(here);
+        } else if (frame instanceof Frame.Held held) {
+            requests.expect(held);
         } else if (frame instanceof Frame.Leave leave) {
             watches.leave(leave.space());
         } else {
@@ -245,6 +247,11 @@ final class Session implements QueuedSession {
         byte[] bytes = Frames.encode(frame);
         allowance.spend(bytes.length);
         connection.send(bytes);
+    }
+
+    /** Whether the socket has taken nearly all that was sent. */
+    boolean isDrained() {
+        return connection.queuedBytes() <= Delivery.SMALL_BYTES;
     }
 
     /** Whether the client may get more now. */

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.server;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.protocol.Block;
+import org.crdt4j.spaces.protocol.Capability;
+import org.crdt4j.spaces.protocol.Changes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets the changes for one request within the budget of the server. Small ones are sent at once. Medium and large ones have separate {@link
+ * Turns}, so that one new photo does not wait for the first downloads of other devices. The queue of the session owns it.
+ */
+final class Delivery {
+
+    static final int SMALL_BYTES = 64 << 10;
+    private static final int MEDIUM_BYTES = 2 << 20;
+
+    /* While others wait, a download has this long. */
+    private static final int TURN_TICKS = 30 * Rules.TICKS_A_SECOND;
+
+    /* A client that cannot go on later also gets the time that its download takes on a slow network. */
+    private static final int LEAST_BYTES_OF_A_TICK = (64 << 10) / Rules.TICKS_A_SECOND;
+
+    private final Hub hub;
+    private final Session session;
+    private final boolean isInBlocks;
+    private final Runnable wake;
+    private List<Block.Key> held;
+
+    private @Nullable Turns turns;
+    private Turns.@Nullable Turn turn;
+    private long endsAt = Long.MAX_VALUE;
+
+    /* what was found: a content that others use too, or messages */
+    private Content.@Nullable Key key;
+    private @Nullable Content shared;
+    private final Deque<byte[]> messages = new ArrayDeque<>(1);
+
+    /**
+     * Creates the delivery of a request.
+     *
+     * @param held the blocks that the client has from a broken download
+     * @param wake makes the session try again when the turn has come; it must only add a task
+     */
+    Delivery(Hub hub, Session session, List<Block.Key> held, Runnable wake) {
+        this.hub = hub;
+        this.session = session;
+        this.held = held;
+        this.wake = wake;
+        isInBlocks = session.supports(Capability.BLOCKS);
+    }
+
+    /** Returns the number of the client's keys that it keeps. */
+    int heldKeys() {
+        return held.size();
+    }
+
+    /**
+     * Finds what a client lacks, under the lock of the replica.
+     *
+     * @return the version to which that leads; empty if the request has to wait for its turn
+     */
+    Optional<VersionVector> find(LoadedSpace loaded, VersionVector has) {
+        Content.Key wanted = new Content.Key(
+                loaded.name(), loaded.generation(), has, loaded.replica().version(), isInBlocks);
+        key = wanted;
+        if (!has.covers(wanted.to())) {
+            for (Turns each : List.of(hub.largeDownloads, hub.mediumDownloads)) {
+                Content made = each.find(wanted);
+                if (made != null) {
+                    shared = enter(each, wanted, made.bytes) ? made : null;
+                    return shared == null ? Optional.empty() : Optional.of(wanted.to());
+                }
+            }
+        }
+        Optional<ReplicaLog.Download> download = ReplicaLog.of(loaded.replica())
+                .download(
+                        has,
+                        bytes -> bytes <= MEDIUM_BYTES
+                                || enter(hub.largeDownloads, wanted, Math.max(bytes, loaded.heapBytes())));
+        if (download.isEmpty()) {
+            return Optional.empty();
+        }
+        long bytes = Content.sizeOf(download.get().messages());
+        if (bytes <= SMALL_BYTES) {
+            end();
+        } else if (!enter(bytes <= MEDIUM_BYTES ? hub.mediumDownloads : hub.largeDownloads, wanted, bytes)) {
+            return Optional.empty();
+        }
+        key = wanted.leadingTo(download.get().version());
+        messages.addAll(download.get().messages());
+        return Optional.of(download.get().version());
+    }
+
+    private boolean enter(Turns wanted, Content.Key content, long bytes) {
+        Turns.Turn own = turn;
+        if (own == null || turns != wanted) {
+            end();
+            own = new Turns.Turn(session, wake, content);
+            turn = own;
+            turns = wanted;
+        }
+        return wanted.enter(own, content, bytes);
+    }
+
+    /** Returns the changes that were found. It needs no lock. */
+    Changes changes(ReplicaLog log) {
+        Changes changes;
+        if (turns == null || turn == null) {
+            changes = Changes.of(List.copyOf(messages));
+        } else {
+            Content.Key found = Objects.requireNonNull(key);
+            Content made = shared == null ? turns.find(found) : shared;
+            made = made == null ? Content.of(found, messages, log) : made;
+            changes = turns.publish(turn, made).changesFor(held);
+            endsAt = hub.now() + TURN_TICKS + (isInBlocks ? 0 : changes.left() / LEAST_BYTES_OF_A_TICK);
+        }
+        messages.clear();
+        shared = null;
+        held = List.of();
+        return changes;
+    }
+
+    /** Whether it has or waits for a turn. */
+    boolean hasTurn() {
+        return turn != null;
+    }
+
+    /** Whether it has had its time, and others are waiting. */
+    boolean isOverdue() {
+        return turns != null && turns.isFull() && hub.now() >= endsAt;
+    }
+
+    /** Gives up its turn, if it has one. */
+    void end() {
+        if (turns != null && turn != null) {
+            turns.leave(turn);
+        }
+        turns = null;
+        turn = null;
+    }
+}
