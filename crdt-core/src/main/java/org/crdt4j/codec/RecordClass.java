@@ -5,6 +5,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -157,14 +158,15 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
         if (remainder == null || remainders.of(changed) != null) {
             return changed;
         }
-        byte[][] parts = Objects.requireNonNull(remainder.parts()).clone();
+        byte[][] stored = Objects.requireNonNull(remainder.parts());
+        BitSet changedPlaces = new BitSet();
         @Nullable Object[] components = new Object[constructor.getParameterCount()];
         for (int index = 0; index < places.size(); index++) {
             RecordPlace place = places.get(index);
             Object old = place.valueOf(earlier);
             Object now = place.valueOf(changed);
-            if (index < parts.length && !Objects.deepEquals(old, now)) {
-                parts[index] = null;
+            if (!Objects.deepEquals(old, now)) {
+                changedPlaces.set(index);
                 now = old == null || now == null ? now : nested.withUnknownParts(old, now);
             }
             place.fill(components, now);
@@ -172,6 +174,12 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
         Object copy = construct(components);
         if (!copy.equals(changed)) {
             return changed; // the constructor changes its arguments
+        }
+        byte[][] parts = new byte[stored.length][];
+        for (int index = 0; index < parts.length; index++) {
+            if (!changedPlaces.get(index)) {
+                parts[index] = stored[index];
+            }
         }
         remainders.keep(copy, new Remainder(parts, remainder.items()));
         return copy;

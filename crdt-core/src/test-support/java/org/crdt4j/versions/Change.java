@@ -3,8 +3,6 @@ package org.crdt4j.versions;
 
 import java.util.List;
 import java.util.Map;
-import org.crdt4j.versions.Version.Newer;
-import org.crdt4j.versions.Version.Older;
 
 /**
  * One kind of declared change, as the components of a job that show it.

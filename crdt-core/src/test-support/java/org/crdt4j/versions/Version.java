@@ -4,16 +4,9 @@ package org.crdt4j.versions;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.EnumHistory;
-import org.crdt4j.document.Kind;
-import org.crdt4j.document.MergeAs;
-import org.crdt4j.document.MergeByKey;
 
 /** Two versions of an application, whose record {@code Job} differs in every way that can be declared. */
 public enum Version {
@@ -48,83 +41,6 @@ public enum Version {
                     "none",
                     "state",
                     Newer.State.OPEN));
-
-    interface Older {
-        enum State {
-            OPEN,
-            DONE,
-            CANCELLED,
-            CLOSED,
-            OTHER
-        }
-
-        record Job(
-                String id,
-                String note,
-                String site,
-                String street,
-                String from,
-                String to,
-                int age,
-                Integer size,
-                String name,
-                State state) {}
-
-        record Holder(
-                Optional<Job> nested,
-                Set<Job> set,
-                @MergeAs(Kind.LIST) List<Job> list,
-                @MergeAs(Kind.MOVABLE_LIST) List<Job> movable,
-                @MergeByKey Map<String, Job> byKey) {}
-    }
-
-    interface Newer {
-        ClassHistory JOB = ClassHistory.start(
-                        "id", "note", "site", "street", "from", "to", "age", "size", "name", "state")
-                .renamed("site", "location")
-                .renamed("street", "road")
-                .renamed("road", "way")
-                .removed("age", 7)
-                .removed("size", 1)
-                .added("size", "small")
-                .renamed("name", "title")
-                .added("name", "unnamed")
-                .added("email", "none")
-                .added("photo", null);
-
-        EnumHistory STATE = EnumHistory.start().renamed("DONE", State.COMPLETED).removed("CANCELLED", State.CLOSED);
-
-        enum State {
-            OPEN,
-            IN_REVIEW,
-            COMPLETED,
-            CLOSED,
-            OTHER
-        }
-
-        record Photo(String file) {}
-
-        record Job(
-                String id,
-                String note,
-                String location,
-                String way,
-                String to,
-                String from,
-                String size,
-                String title,
-                String name,
-                State state,
-                String email,
-                @MergeAs(Kind.REGISTER) Photo photo) {}
-
-        record Holder(
-                Optional<Job> nested,
-                Set<Job> set,
-                @MergeAs(Kind.LIST) List<Job> list,
-                @MergeAs(Kind.MOVABLE_LIST) List<Job> movable,
-                @MergeByKey Map<String, Job> byKey) {}
-    }
 
     final Class<? extends Record> job;
     final Class<? extends Record> holder;
@@ -168,7 +84,7 @@ public enum Version {
         try {
             return record.getClass().getMethod(component).invoke(record);
         } catch (ReflectiveOperationException failure) {
-            throw new AssertionError(failure);
+            throw new LinkageError(failure.getMessage(), failure);
         }
     }
 
@@ -179,7 +95,7 @@ public enum Version {
         try {
             return type.cast(type.getConstructors()[0].newInstance(arguments));
         } catch (ReflectiveOperationException failure) {
-            throw new AssertionError(failure);
+            throw new LinkageError(failure.getMessage(), failure);
         }
     }
 }
