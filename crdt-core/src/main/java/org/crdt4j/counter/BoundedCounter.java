@@ -45,6 +45,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
             new LatticeType<>("bounded-counter", Rights.none(), BoundedCounter::new, Rights.format());
 
     private final ReplicaId replica;
+    private final ReplicaContext context;
 
     /**
      * Creates a counter at 0, without rights.
@@ -54,6 +55,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     public BoundedCounter(ReplicaContext replicaContext) {
         super(Rights.none());
         replica = replicaContext.replica();
+        context = replicaContext;
     }
 
     /** Returns the type descriptor. */
@@ -135,7 +137,13 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         if (amount == 0) {
             return Rights.none();
         }
-        return commit(Rights.given(replica, replica, Math.addExact(state().givenBy(replica, replica), amount)));
+        Rights raised = Rights.given(replica, replica, Math.addExact(state().givenBy(replica, replica), amount));
+        ReplicaId owner = context.rightsRule().ownerOfIncrements(replica);
+        return commit(
+                owner.equals(replica)
+                        ? raised
+                        : raised.join(
+                                Rights.given(replica, owner, Math.addExact(state().givenBy(replica, owner), amount))));
     }
 
     /** Increments the counter by 1 and gives this replica one right. */
@@ -187,6 +195,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
             throw new IllegalArgumentException(
                     "rights cannot be transferred to their owner: choose a replica other than " + to);
         }
+        context.rightsRule().checkReceiver(to);
         checkRights(amount, "transfer");
         if (amount == 0) {
             return Rights.none();
@@ -209,6 +218,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
             throw new IllegalArgumentException(
                     "rights are reclaimed from a replica that is gone, and " + gone + " is this one or the heir");
         }
+        context.rightsRule().checkReceiver(heir);
         long amount = Reclaims.usable(state(), gone).longValueExact();
         return amount == 0 ? Rights.none() : commit(Reclaims.take(state(), gone, heir, amount));
     }

@@ -72,6 +72,12 @@ public interface ReplicaContext extends EventSource {
      */
     default void admit(Object value) {}
 
+    /** {@return which identities may get the rights of a bounded counter} */
+    @InternalApi
+    default RightsRule rightsRule() {
+        return RightsRule.NONE;
+    }
+
     /** Returns what the replica's codec declares about the classes of the application. */
     @InternalApi
     default DeclaredChanges declaredChanges() {

@@ -936,7 +936,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 uploads);
     }
 
-    /** Returns the state, for tests. */
+    KnownTypes knownTypes() {
+        return unreadable.types();
+    }
+
+    /** Returns the state, for tests and for the classes that serve crdt-spaces. */
     ReplicaState state() {
         return state;
     }

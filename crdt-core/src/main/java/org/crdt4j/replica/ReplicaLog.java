@@ -24,6 +24,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.compaction.Automation;
 import org.crdt4j.replica.compaction.TraceWarning;
@@ -184,6 +185,12 @@ public final class ReplicaLog {
             state.identity().setMoves(number);
             return true;
         });
+    }
+
+    /** Sets which identities get the rights of bounded counters that this replica creates or transfers. */
+    @InternalApi
+    public void setRightsRule(RightsRule rule) {
+        state.identity().setRightsRule(rule);
     }
 
     /** Measures the heap that the replica's data takes, without its listeners and its fixed parts. Visits all of it, under the lock. */

@@ -101,6 +101,10 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
      */
     protected void beforeAskingForRights(String counter, long amount) {}
 
+    /** Called at the start of each request for rights, so that a client can refuse it. */
+    @InternalApi
+    protected void checkMayRequestRights() {}
+
     /** {@return whether the calling thread holds the lock of any replica} By default only {@link #update} counts. */
     @InternalApi
     protected boolean isInsideAnyReplica() {
@@ -403,6 +407,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         @Override
         public boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
             checkChangeable();
+            checkMayRequestRights();
             RightsRequests.Search search = new RightsRequests.Search(counter, amount, timeout);
             while (!search.isOver()) {
                 if (timeout.compareTo(Duration.ZERO) > 0) {

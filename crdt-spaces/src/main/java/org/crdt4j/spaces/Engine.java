@@ -14,10 +14,12 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.client.Client;
 import org.crdt4j.spaces.client.Device;
+import org.crdt4j.spaces.client.FirstSignIn;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.host.Signals;
 import org.crdt4j.spaces.host.SpaceHost;
@@ -30,6 +32,7 @@ import org.crdt4j.spaces.loaded.Wiring;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.rights.RightsFetcher;
 import org.crdt4j.spaces.rights.StrandedRights;
+import org.crdt4j.spaces.rights.Unclaimed;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.snapshot.Snapshots;
@@ -103,6 +106,9 @@ final class Engine {
             byte[] unused = Secrets.signingKey(store);
             strandedRights.recordIdentities(leases.current());
         }
+        if (device != null) {
+            new FirstSignIn(host, device).run(leases.identity());
+        }
         threads.start("writer", spaces.writer);
         upkeep.start();
         if (client != null) {
@@ -128,7 +134,8 @@ final class Engine {
         @Override
         public ReplicaBuilder replica(String space) {
             if (device == null) {
-                return settings.replica(space, servesClients ? RECENT_EVENT_BYTES : 0);
+                ReplicaBuilder builder = settings.replica(space, servesClients ? RECENT_EVENT_BYTES : 0);
+                return settings.keepsEmptyObjects() ? builder.retention(ChronoUnit.FOREVER.getDuration()) : builder;
             }
             return settings.replica(space, RECENT_EVENT_BYTES)
                     .time(device)
@@ -148,6 +155,7 @@ final class Engine {
 
         @Override
         public void loaded(LoadedSpace space) {
+            ReplicaLog.of(space.replica()).setRightsRule(new Unclaimed(settings.isClient()));
             strandedRights.check(space);
             if (client != null) {
                 client.otherPrograms().loaded(space.name(), space.head());

@@ -27,8 +27,10 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.replica.TypeConflict;
 import org.crdt4j.spaces.history.SpaceHistory;
+import org.crdt4j.spaces.initial.Initializer;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.rights.Unclaimed;
 import org.crdt4j.spaces.snapshot.Transfer;
 import org.crdt4j.spaces.sync.SpaceSync;
 
@@ -83,6 +85,31 @@ public final class Space extends RoutedObjects {
     /** Like {@link #update(Consumer)}, and returns a result. */
     public <R> R updateAndGet(Function<? super Transaction, ? extends R> changes) {
         return updateAndGet(ANY_OBJECT, changes);
+    }
+
+    /**
+     * Gives objects their initial content, each object once. Call it at any start, on any device or server, online or not: the space gets one
+     * copy of the content. An object that has been written or initialised is left alone, also if it has been emptied or deleted since.
+     *
+     * <pre>{@code
+     * space.initialize(tx -> tx.<String>list("items").addAll(List.of("milk", "bread")));
+     * }</pre>
+     *
+     * <p>If devices have written different content while offline, the space keeps what reached the server first, and the other devices repeat
+     * the changes of their users on it. Like any change, the content is stored a moment later; {@link #confirm} says when.
+     *
+     * @param content writes to empty objects, and sees nothing of the space. It may run twice, and has to write the same each time
+     * @throws IllegalArgumentException if two runs differ, or if a type cannot have initial content; nothing is changed
+     * @throws org.crdt4j.spaces.store.StoreException if an object is new and the store does not answer
+     */
+    public void initialize(Consumer<? super Transaction> content) {
+        Objects.requireNonNull(content, "content");
+        if (engine.client != null) {
+            engine.client.use(name);
+        }
+        if (new Initializer(engine.settings, engine.spaces).initialize(name, content) && engine.client != null) {
+            engine.client.edited(name);
+        }
     }
 
     /** Calls a listener with each change of the objects whose names begin with a prefix, like {@link Replica#onChange(String, Consumer)}. */
@@ -156,7 +183,10 @@ public final class Space extends RoutedObjects {
         return engine.spaces.awaitToken(name, token, timeout);
     }
 
-    /** {@return who has changed this space, its earlier versions, and the way back to one} See {@link SpacesBuilder#keepHistory()}. */
+    /**
+     * {@return who has changed this space, its earlier versions, and the way back to one} See {@link SpacesBuilder#keepHistory()}. The history
+     * is kept at the server, and a client cannot read it.
+     */
     public SpaceHistory history() {
         return engine.archive.of(name);
     }
@@ -285,6 +315,14 @@ public final class Space extends RoutedObjects {
 
     @Override
     protected void checkTogether(String object, String other) {}
+
+    @InternalApi
+    @Override
+    protected void checkMayRequestRights() {
+        if (engine.client != null) {
+            throw new IllegalStateException(Unclaimed.ADVICE);
+        }
+    }
 
     @Override
     protected void beforeAskingForRights(String counter, long amount) {

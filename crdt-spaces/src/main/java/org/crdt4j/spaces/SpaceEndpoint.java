@@ -4,6 +4,7 @@ package org.crdt4j.spaces;
 import java.security.Principal;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -18,6 +19,7 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Authenticator;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves spaces to {@linkplain SpacesBuilder#server clients}. Give it to the embedded server or to a {@link
@@ -77,6 +79,16 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         hub.accessChanged();
     }
 
+    /**
+     * Lets the devices of a user learn at once, at all servers, that the {@linkplain Builder#spacesOf list of their spaces} has changed.
+     * Without this call they learn it at the next {@linkplain Builder#recheckEvery check}.
+     *
+     * @param user the {@linkplain Builder#userName name} of the user
+     */
+    public void spacesChanged(String user) {
+        hub.spacesChanged(Store.checkName(user));
+    }
+
     /** {@return the number of open connections} */
     public int connections() {
         return hub.connections();
@@ -112,6 +124,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         private final Authenticator<U> users;
         private final BiFunction<? super U, String, Access> access;
         private Function<? super U, String> names = Builder::nameOf;
+        private @Nullable Function<? super U, ? extends Collection<String>> lists;
         private InstantSource clock = InstantSource.system();
         private Duration recheck = Duration.ofMinutes(1);
         private int maxMessageBytes = 16 << 20;
@@ -145,6 +158,18 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         /** Sets the name under which a user appears in the history and to other users; 1 to 200 characters. */
         public Builder<U> userName(Function<? super U, String> name) {
             names = Objects.requireNonNull(name, "name");
+            return this;
+        }
+
+        /**
+         * Sets which spaces a user has. The devices of the user synchronise these spaces, and show them in {@link Spaces#mySpaces}. The list
+         * grants no access, and only the access rule takes a space from a device.
+         *
+         * @param list is asked when a client connects, at each {@linkplain #recheckEvery check} and after {@link #spacesChanged}. It may
+         *     block, which delays only that connection. If it throws, the device keeps its list, and the function is asked again
+         */
+        public Builder<U> spacesOf(Function<? super U, ? extends Collection<String>> list) {
+            lists = Objects.requireNonNull(list, "list");
             return this;
         }
 
@@ -217,10 +242,13 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
          */
         public SpaceEndpoint build() {
             Function<? super U, String> name = names;
+            Function<? super U, ? extends Collection<String>> list = lists;
             Rules rules = new Rules(
                     (token, handshake) -> users.authenticate(token, handshake)
                             .map(user -> new Rules.User(
-                                    Store.checkName(name.apply(user)), space -> access.apply(user, space))),
+                                    Store.checkName(name.apply(user)),
+                                    space -> access.apply(user, space),
+                                    list == null ? null : () -> list.apply(user))),
                     clock,
                     ticks(engine.settings.poll()),
                     ticks(recheck),

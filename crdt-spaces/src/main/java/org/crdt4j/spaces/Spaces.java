@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.DeviceSync;
+import org.crdt4j.spaces.sync.SpaceList;
 
 /**
  * Replicated objects in a database, grouped into spaces: one for each user, team or document. A space is loaded on use and unloaded when it is
@@ -106,6 +107,19 @@ public final class Spaces implements AutoCloseable {
         if (engine.client != null) {
             engine.client.reconnect();
         }
+    }
+
+    /**
+     * {@return the spaces that the server lists for the user of this client} The server sets them with {@link SpaceEndpoint.Builder#spacesOf}.
+     *
+     * @throws IllegalStateException unless the spaces have a {@linkplain SpacesBuilder#server server}
+     */
+    public SpaceList mySpaces() {
+        if (engine.client == null) {
+            throw new IllegalStateException(
+                    "only a client has a user: open the spaces with server(...), or call list(...)");
+        }
+        return engine.client.mySpaces();
     }
 
     /** {@return the figures for metrics and health checks} */

@@ -18,6 +18,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.spaces.client.Owner;
+import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.socket.ClientNetwork;
@@ -64,7 +65,8 @@ public final class SpacesBuilder {
 
     /**
      * Makes these spaces a client. Each space that is used is synchronised with a {@link SpaceEndpoint}, and works offline in between. The
-     * store is that of one device and one user, such as {@code JdbcStore.file(path)}, and has been a client's from its start.
+     * store is that of one device and one user, such as {@code JdbcStore.file(path)}. If it was used without a server, its content goes
+     * up and merges with what the server has.
      *
      * @param address of the endpoint, such as {@code wss://example.com/spaces}
      * @param tokens returns a valid token for the server's {@link org.crdt4j.spaces.sync.Authenticator}. It is asked for each connection, and
@@ -243,26 +245,13 @@ public final class SpacesBuilder {
         if (given == null) {
             throw new IllegalStateException("spaces need a store: call store(...), for example with a JdbcStore");
         }
-        Settings settings = new Settings(
-                name,
-                server != null,
-                memory,
-                idle,
-                lease,
-                poll,
-                patience,
-                onLost,
-                reclaimsRights,
-                history,
-                codec,
-                new CopyOnWriteArrayList<>(configurations));
         Engine engine = null;
         try {
             SyncReason otherUser = user == null ? null : Owner.claim(given, user);
             if (otherUser != null) {
                 throw new SyncException(otherUser);
             }
-            engine = new Engine(settings, given, server, new Threads(name, executors));
+            engine = new Engine(settings(given), given, server, new Threads(name, executors));
             start.accept(engine);
             return new Spaces(engine);
         } catch (RuntimeException | Error failure) {
@@ -273,5 +262,23 @@ public final class SpacesBuilder {
             }
             throw failure;
         }
+    }
+
+    /* A device that is opened without its server has to tell it of removals later. */
+    private Settings settings(Store given) {
+        return new Settings(
+                name,
+                server != null,
+                server != null || Secrets.hasDeviceKey(given),
+                memory,
+                idle,
+                lease,
+                poll,
+                patience,
+                onLost,
+                reclaimsRights,
+                history,
+                codec,
+                new CopyOnWriteArrayList<>(configurations));
     }
 }

@@ -5,11 +5,18 @@ import static org.crdt4j.released.AnySpaces.OFFLINE;
 import static org.crdt4j.released.AnySpaces.READER;
 import static org.crdt4j.released.Processes.assertValues;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.crdt4j.jdbc.JdbcStore;
+import org.crdt4j.spaces.Spaces;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -99,6 +106,66 @@ final class ClientsAcrossVersionsTest {
         assertValues(written, online.values(LIST));
         Waiting.untilEqual(List.of("unsent"), () -> server.words("never opened again"));
         assertEquals(List.of(), online.losses());
+    }
+
+    @Test
+    void fileThatWasUsedWithoutAServer_isUploadedAfterTheUpgrade() {
+        Map<String, String> written;
+        try (AnySpaces alone =
+                processes.of(release).serve("ann", directory.resolve("ann.db").toString())) {
+            alone.fill(LIST);
+            alone.change(LIST, 1, 60);
+            alone.writeUntilSnapshot(LIST);
+            alone.change(LIST, 2, 60);
+            written = alone.values(LIST);
+        }
+        AnySpaces ann = todaysClient("ann", server.port());
+        ann.sync(LIST);
+        assertValues(withoutIdentities(written), withoutIdentities(server.values(LIST)));
+        ann.change(LIST, 3, 60);
+        ann.sync(LIST);
+        assertValues(ann.values(LIST), server.values(LIST));
+    }
+
+    @Test
+    void initialContent_waitsForAServerOfToday_andIsChangedByAnOldClient() {
+        if (!isServerUpgraded) {
+            try (Spaces bob = initialised("bob")) {
+                CompletionException refusal = assertThrows(
+                        CompletionException.class, bob.space(LIST).sync().synced()::join);
+                assertTrue(String.valueOf(refusal.getMessage()).contains("0.4.0 or later"), refusal::toString);
+            }
+            startServer(true);
+        }
+        try (Spaces bob = initialised("bob")) {
+            Waiting.forResult(bob.space(LIST).sync().synced());
+        }
+        startServer(isServerUpgraded);
+        AnySpaces ann = oldClient("ann", server.port());
+        ann.sync(LIST);
+        ann.add(LIST, "tea");
+        ann.sync(LIST);
+        try (Spaces eve = initialised("eve")) {
+            Waiting.forResult(eve.space(LIST).sync().synced());
+        }
+        assertEquals(List.of("milk", "tea"), ann.words(LIST));
+        assertEquals(List.of("milk", "tea"), server.words(LIST));
+    }
+
+    /** The ids of reservations and of the entries of a log name their writer, who gets a new identity at the sign-in. */
+    private static Map<String, String> withoutIdentities(Map<String, String> values) {
+        Map<String, String> plain = new TreeMap<>(values);
+        plain.replaceAll((name, value) -> value.replaceAll("\\(\\(-?\\d{10,} \\d+\\) ", "((writer) "));
+        return plain;
+    }
+
+    private Spaces initialised(String user) {
+        Spaces spaces = Spaces.builder(user)
+                .store(JdbcStore.file(directory.resolve(user + ".db")))
+                .server(URI.create("ws://127.0.0.1:" + server.port() + "/spaces"), () -> user)
+                .open();
+        spaces.space(LIST).initialize(tx -> tx.set("words").add("milk"));
+        return spaces;
     }
 
     /** What one server version has confirmed to a client, the other one accepts. */

@@ -3,12 +3,15 @@ package org.crdt4j.replica.past;
 
 import java.math.BigInteger;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.crdt4j.counter.CounterMap;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.counter.ResettableCounter;
@@ -53,7 +56,8 @@ public final class Restoring {
                 LastWriterWinsRegister.class,
                 (register, then) -> then.value().ifPresentOrElse(register::assign, register::clear));
         Restoring.<MultiValueRegister<Object>>put(
-                MultiValueRegister.class, (register, then) -> register.assignAll(then.value()));
+                MultiValueRegister.class,
+                (register, then) -> register.assignAll(new LinkedHashSet<>(sorted(then.value().stream()))));
         Restoring.<PnCounter>put(
                 PnCounter.class, (counter, then) -> counter.increment(distance(counter.bigValue(), then.bigValue())));
         Restoring.<ResettableCounter>put(
@@ -137,26 +141,32 @@ public final class Restoring {
         lacking(now, then).forEach(add);
     }
 
+    /* Initial content needs the same dots in every process, so the order must not depend on a hash table. */
+    private static <E> List<E> sorted(Stream<E> elements) {
+        return elements.map(element -> Map.entry(element.toString(), element))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
     /* returns a copy, so that the sets can be changed meanwhile */
     private static <E> List<E> lacking(Set<E> set, Set<E> wanted) {
-        return wanted.stream().filter(element -> !set.contains(element)).toList();
+        return sorted(wanted.stream().filter(element -> !set.contains(element)));
     }
 
     private static void map(LastWriterWinsMap<Object, Object> map, LastWriterWinsMap<Object, Object> earlier) {
         Map<Object, Object> now = map.value();
         lacking(earlier.value().keySet(), now.keySet()).forEach(map::remove);
-        earlier.value().forEach((key, value) -> {
-            if (!value.equals(now.get(key))) {
-                map.put(key, value);
-            }
-        });
+        forEachDiffering(now, earlier.value(), map::put);
     }
 
     private static void multiMap(MultiMap<Object, Object> map, MultiMap<Object, Object> earlier) {
         Map<Object, Set<Object>> now = map.value();
         lacking(earlier.keys(), now.keySet()).forEach(map::removeAll);
-        earlier.value()
-                .forEach((key, values) -> elements(
+        forEachDiffering(
+                now,
+                earlier.value(),
+                (key, values) -> elements(
                         now.getOrDefault(key, Set.of()),
                         values,
                         value -> map.put(key, value),
@@ -166,16 +176,19 @@ public final class Restoring {
     private static void counterMap(CounterMap<Object> map, CounterMap<Object> earlier) {
         Map<Object, BigInteger> now = map.value();
         lacking(earlier.keys(), now.keySet()).forEach(map::remove);
-        earlier.value().forEach((key, count) -> {
-            if (!count.equals(now.get(key))) {
-                map.increment(key, distance(map.bigValue(key), count));
-            }
-        });
+        forEachDiffering(now, earlier.value(), (key, count) -> map.increment(key, distance(map.bigValue(key), count)));
+    }
+
+    private static <V> void forEachDiffering(Map<Object, V> now, Map<Object, V> then, BiConsumer<Object, V> action) {
+        for (Object key :
+                sorted(then.keySet().stream().filter(each -> !Objects.equals(then.get(each), now.get(each))))) {
+            action.accept(key, Objects.requireNonNull(then.get(key)));
+        }
     }
 
     private static void children(ObservedRemoveMap<Object, ?, ?, ?> map, ObservedRemoveMap<Object, ?, ?, ?> earlier) {
         lacking(earlier.keys(), map.keys()).forEach(map::remove);
-        for (Object key : earlier.keys()) {
+        for (Object key : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.<Crdt<?, ?>>read(key, child -> child).orElseThrow();
             if (!map.read(key, Crdt::value).equals(Optional.of(then.value()))) {
                 map.update(key, child -> restore(child, then));
@@ -186,7 +199,7 @@ public final class Restoring {
     private static void fields(Document document, Document earlier) {
         lacking(earlier.keys(), document.keys())
                 .forEach(field -> document.at(field.name()).removeOnly(field.kind()));
-        for (Field field : earlier.keys()) {
+        for (Field field : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.field(field).orElseThrow();
             if (!document.field(field).map(Crdt::value).equals(Optional.of(then.value()))) {
                 document.updateField(field, child -> restore(child, then));

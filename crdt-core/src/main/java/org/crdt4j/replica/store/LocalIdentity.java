@@ -3,6 +3,7 @@ package org.crdt4j.replica.store;
 
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.internal.RollbackActions;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public final class LocalIdentity {
     private static final int ANSWER_BITS = 32;
 
     private volatile ReplicaId id;
+    private volatile RightsRule rightsRule = RightsRule.NONE;
     private long lastEvent;
     private long openings;
     private long answersMade;
@@ -34,6 +36,15 @@ public final class LocalIdentity {
     void become(ReplicaId next, long lastEventOfIt) {
         id = next;
         lastEvent = lastEventOfIt;
+    }
+
+    RightsRule rightsRule() {
+        return rightsRule;
+    }
+
+    /** Thread-safe. */
+    public void setRightsRule(RightsRule rule) {
+        rightsRule = rule;
     }
 
     /** Records that events were moved to a new identity. */

@@ -12,6 +12,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.internal.Tentative;
 import org.crdt4j.replica.message.BatchLimits;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +101,11 @@ public class ObjectContext implements ReplicaContext, Tentative {
     @Override
     public DeclaredChanges declaredChanges() {
         return state.codec().declaredChanges();
+    }
+
+    @Override
+    public RightsRule rightsRule() {
+        return state.identity().rightsRule();
     }
 
     @Override

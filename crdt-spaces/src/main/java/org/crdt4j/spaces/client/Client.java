@@ -13,6 +13,7 @@ import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.sync.DeviceSync;
+import org.crdt4j.spaces.sync.SpaceList;
 import org.crdt4j.spaces.sync.SpaceSync;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public final class Client {
     final Unsent unsent = new Unsent(this);
     final OtherPrograms otherPrograms = new OtherPrograms(this);
     final Overview overview;
+    final MySpaces mySpaces;
     private final ClientNetwork network;
     private final Executor queue;
 
@@ -59,6 +61,7 @@ public final class Client {
         this.queue = queue;
         this.callbacks = callbacks;
         overview = new Overview(callbacks);
+        mySpaces = new MySpaces(this);
         connection = new Connection(this, network, tokens);
     }
 
@@ -67,6 +70,7 @@ public final class Client {
         shelf.read();
         tracks.load();
         shelf.announce();
+        mySpaces.load();
         reconnect();
     }
 
@@ -112,6 +116,11 @@ public final class Client {
         Track track = tracks.byName.get(space);
         Cursor cursor = track == null ? Cursor.NONE : track.cursor;
         return (cursor.generation() == generation ? cursor : Cursor.NONE).toMarks();
+    }
+
+    /** Returns the spaces that the server lists for the user. */
+    public SpaceList mySpaces() {
+        return mySpaces;
     }
 
     /** Returns the synchronisation of a space. */
@@ -226,6 +235,7 @@ public final class Client {
         rounds.connected();
         overview.setOffline(obstacle());
         presences.connected();
+        mySpaces.connected();
     }
 
     void disconnected() {
@@ -237,6 +247,8 @@ public final class Client {
     void handle(Frame frame) {
         if (frame instanceof Frame.Peer peer) {
             presences.take(peer);
+        } else if (frame instanceof Frame.Listed listed) {
+            mySpaces.take(listed);
         } else {
             rounds.handle(frame);
         }
@@ -251,6 +263,7 @@ public final class Client {
                     }
                     isClosed = true;
                     tracks.byName.values().forEach(track -> track.fail(Reasons.CLOSED));
+                    mySpaces.failAll(Reasons.CLOSED.message());
                     connection.close(Reasons.CLOSED);
                     try {
                         tracks.save();

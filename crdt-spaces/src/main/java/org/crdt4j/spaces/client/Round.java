@@ -77,7 +77,9 @@ final class Round {
         boolean isAhead = client.spaces.use(track.space, loaded -> {
             long position = loaded.head().position();
             VersionVector version = loaded.replica().version();
-            if (track.mayWrite) {
+            if (track.mayWrite && OwnDefaults.needsNewerServer(client, server, version)) {
+                track.refuse(OwnDefaults.OLD_SERVER);
+            } else if (track.mayWrite) {
                 int most = client.connection.maxMessageBytes();
                 int wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * version.size();
                 int partBytes = Math.min(PART_BYTES, most / 4);
@@ -92,7 +94,7 @@ final class Round {
                 });
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(Reasons.READ_ONLY);
-            } else if (!server.covers(version)) {
+            } else if (!OwnDefaults.coversTheRest(server, version)) {
                 return true;
             }
             if (track.parts.isEmpty() && track.refusal == null) {
@@ -207,7 +209,7 @@ final class Round {
             List<byte[]> messages = changes.messages(ReplicaLog.of(loaded.replica()));
             /* first, so that it is in the commit of the changes */
             client.tracks.move(track, new Cursor(loaded.head().generation(), signed, Frame.NO_TAG, before.sentUpTo()));
-            String problem = messages.isEmpty() ? null : loaded.receive(messages);
+            String problem = messages.isEmpty() ? null : OwnDefaults.receive(client, loaded, messages, server);
             if (!loaded.replica().version().covers(server)) {
                 throw new IllegalStateException(
                         "the changes of the server cannot be applied" + (problem == null ? "" : ": " + problem));

@@ -31,6 +31,11 @@ public final class Archive {
     @InternalApi
     public interface Host {
 
+        /** Returns whether the spaces are those of a client. */
+        default boolean isClient() {
+            return false;
+        }
+
         /** Returns the store, or throws if the spaces are closed. */
         Store store();
 

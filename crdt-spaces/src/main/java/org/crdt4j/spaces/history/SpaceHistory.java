@@ -45,7 +45,11 @@ public final class SpaceHistory {
 
     private Archive ready() {
         if (!archive.isOn) {
-            throw new IllegalStateException("no history is kept: build the spaces with keepHistory()");
+            throw new IllegalStateException(
+                    archive.host.isClient()
+                            ? "a client cannot read the history: build the spaces of the server with keepHistory(), and call"
+                                    + " history() there, for example in a request of your application"
+                            : "no history is kept: build the spaces with keepHistory()");
         }
         archive.host.awaitStored(space);
         return archive;

@@ -68,6 +68,11 @@ public final class SpaceHost implements Archive.Host {
         return settings;
     }
 
+    @Override
+    public boolean isClient() {
+        return settings.isClient();
+    }
+
     public Threads threads() {
         return threads;
     }

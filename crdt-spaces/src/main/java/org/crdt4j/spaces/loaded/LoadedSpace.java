@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -305,14 +306,32 @@ public final class LoadedSpace extends Cached {
 
     /** Applies and stores what the server of a client has sent. Returns why some of it was not applied, or null. */
     public @Nullable String receive(List<byte[]> messages) {
+        return receive(messages, (log, reception) -> reception.run());
+    }
+
+    /**
+     * Like the other form, with further changes that are stored in the same commit.
+     *
+     * @param around runs the reception, and adds the messages that it applies itself to the list
+     */
+    public @Nullable String receive(List<byte[]> messages, BiConsumer<List<byte[]>, Runnable> around) {
         AtomicReference<@Nullable String> problem = new AtomicReference<>();
-        grow(unconfirmed.receive(SERVER, log -> {
-            log.addAll(messages);
-            VersionVector forgotten = ReplicaLog.of(replica).forgottenEvents();
-            problem.set(Replay.apply(replica, messages));
-            hasForgottenMore = !forgotten.covers(ReplicaLog.of(replica).forgottenEvents());
-        }));
+        grow(unconfirmed.receive(
+                SERVER,
+                log -> around.accept(log, () -> {
+                    log.addAll(messages);
+                    VersionVector forgotten = ReplicaLog.of(replica).forgottenEvents();
+                    problem.set(Replay.apply(replica, messages));
+                    hasForgottenMore = !forgotten.covers(ReplicaLog.of(replica).forgottenEvents());
+                })));
         return problem.get();
+    }
+
+    /** Runs code that applies messages in the name of this process, and stores those that it adds to the list. Returns whether there are any. */
+    public boolean addMessages(Consumer<List<byte[]>> changes) {
+        long bytes = unconfirmed.receive(null, changes);
+        grow(bytes);
+        return bytes > 0;
     }
 
     /** Applies and stores the upload of a client, or throws and changes nothing. */

@@ -17,6 +17,12 @@ public enum Capability {
     /** The server may send {@link Frame.Reason}. */
     REASONS(0),
 
+    /** The client may send {@link Frame.ListSpaces}. */
+    LIST_OF_SPACES(12),
+
+    /** The server takes initial content, which is written under identities of its own. */
+    INITIAL_CONTENT(13),
+
     /** The server may send {@link Frame.Classes}. */
     CLASSES(10),
 

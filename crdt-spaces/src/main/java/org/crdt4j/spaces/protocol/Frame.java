@@ -68,6 +68,31 @@ public sealed interface Frame {
     /** The client's presence in a space; null ends it. */
     record Here(String space, @Nullable Map<String, String> state) implements Frame {}
 
+    /**
+     * Asks for the spaces of the user, now and whenever they change. {@link Listed} answers it.
+     *
+     * @param number greater than that of the previous request, and than 0
+     * @param digest of the list that the client has
+     */
+    record ListSpaces(long number, long digest) implements Frame {}
+
+    /** A part of the difference between the client's list of spaces and the present one. It names the latest request that it answers. */
+    record Listed(long request, ListPart part, List<String> names) implements Frame {}
+
+    /** What a {@link Listed} says. */
+    enum ListPart {
+        /** The following parts begin with an empty list. */
+        CLEAR,
+        /** The names are not on the list. */
+        REMOVED,
+        /** The names are on the list. */
+        ADDED,
+        /** The list is complete. */
+        END,
+        /** The application does not list spaces. */
+        NO_LIST
+    }
+
     /** The answer to {@link Hello}. */
     record Welcome(int maxMessageBytes, long millis) implements Frame {}
 

@@ -18,6 +18,7 @@ public final class Frames {
     private static final int LEAVE = 5;
     private static final int HERE = 6;
     private static final int HELD = 30;
+    private static final int LIST_SPACES = 12;
     private static final int WELCOME = 65;
     private static final int TIME = 66;
     private static final int RENEW = 67;
@@ -30,6 +31,7 @@ public final class Frames {
     private static final int PEER = 74;
     private static final int OFFER = 75;
     private static final int REASON = 76;
+    private static final int LISTED = 84;
     private static final int CLASSES = 100;
 
     private static final int FRESH = 1;
@@ -55,6 +57,8 @@ public final class Frames {
             held.keys().forEach(key -> out.number(key.high()).number(key.low()));
         } else if (frame instanceof Frame.Leave leave) {
             out.count(LEAVE).text(leave.space());
+        } else if (frame instanceof Frame.ListSpaces request) {
+            out.count(LIST_SPACES).count(request.number()).number(request.digest());
         } else if (frame instanceof Frame.Here here) {
             out.count(HERE).text(here.space()).presence(here.state());
         } else {
@@ -92,6 +96,8 @@ public final class Frames {
         } else if (frame instanceof Frame.Tags tags) {
             out.count(TAGS).count(tags.groups().size());
             tags.groups().forEach((group, numbers) -> out.count(group).numbers(numbers));
+        } else if (frame instanceof Frame.Listed listed) {
+            out.count(LISTED).count(listed.request()).choice(listed.part()).names(listed.names());
         } else if (frame instanceof Frame.Changed changed) {
             out.count(CHANGED).text(changed.space());
         } else if (frame instanceof Frame.State state) {
@@ -129,6 +135,8 @@ public final class Frames {
             case HELD -> readHeld(in);
             case LEAVE -> new Frame.Leave(in.name());
             case HERE -> new Frame.Here(in.name(), in.presence());
+            case LIST_SPACES -> new Frame.ListSpaces(in.count(), in.number());
+            case LISTED -> new Frame.Listed(in.count(), in.choice(Frame.ListPart.values()), in.names(Frame.MAX_NAMES));
             case WELCOME -> new Frame.Welcome(in.count(Integer.MAX_VALUE), in.number());
             case OFFER -> new Frame.Offer(Capability.fromBits(in.number()), in.name());
             case REASON -> new Frame.Reason(in.name(), in.reason(MAX_REASON_BYTES));

@@ -2,10 +2,12 @@
 package org.crdt4j.spaces.protocol;
 
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
 
 /** Values that are made once for a store, and kept in marks of a space that has no objects. */
 public final class Secrets {
@@ -16,6 +18,7 @@ public final class Secrets {
     /** The start of the names of the marks that describe work which a client has set aside. */
     public static final String SET_ASIDE = "aside/";
 
+    private static final String SIGNING_KEY = "receipts";
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Secrets() {}
@@ -38,7 +41,24 @@ public final class Secrets {
 
     /** Returns the key with which the servers of a store sign versions. */
     public static byte[] signingKey(Store store) {
-        return of(store, "receipts", 32);
+        return of(store, SIGNING_KEY, 32);
+    }
+
+    /** Returns whether a store has that key, which shows that it was opened without a server. */
+    public static boolean hasSigningKey(Store store) {
+        return store.mark(SPACE, SIGNING_KEY) != null;
+    }
+
+    /** Returns whether a store has ever been a client's. */
+    public static boolean hasDeviceKey(Store store) {
+        return store.mark(SPACE, "device") != null;
+    }
+
+    /** Removes that key from a store that has become a client's. */
+    public static void removeSigningKey(Store store) {
+        Map<String, byte @Nullable []> removal = new HashMap<>();
+        removal.put(SIGNING_KEY, null);
+        store.mark(SPACE, generation(store), SIGNING_KEY, store.mark(SPACE, SIGNING_KEY), removal);
     }
 
     /** Returns the generation of that space. */

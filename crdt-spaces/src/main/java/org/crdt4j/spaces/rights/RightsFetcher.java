@@ -76,7 +76,12 @@ public final class RightsFetcher {
 
     /* The application may hold the lock of the space for any time. */
     private void answerRequests(String space) {
-        byte[] unused = spaces.use(space, loaded -> ApplicationCode.call(loaded.replica()::digest));
+        byte[] unused = spaces.use(
+                space,
+                loaded -> ApplicationCode.call(() -> {
+                    stranded.takeUnclaimed(loaded);
+                    return loaded.replica().digest();
+                }));
     }
 
     public void signalled(String space, byte[] data) {
@@ -114,6 +119,14 @@ public final class RightsFetcher {
     private Optional<Need> need(String space, String counter, BigInteger wanted) {
         return spaces.use(space, loaded -> {
             stranded.check(loaded); // a process or a client may have stored lost rights again since the load
+            if (loaded.replica()
+                            .boundedCounter(counter)
+                            .rights()
+                            .getOrDefault(Unclaimed.OWNER, BigInteger.ZERO)
+                            .signum()
+                    > 0) {
+                stranded.takeUnclaimed(loaded);
+            }
             Map<ReplicaId, BigInteger> rights =
                     loaded.replica().boundedCounter(counter).rights();
             BigInteger all = rights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
@@ -132,14 +145,15 @@ public final class RightsFetcher {
         BigInteger lacking = lackingAtFirst;
         for (long leased : store.identities()) {
             ReplicaId giver = HeldLease.identity(leased, need.space, need.generation);
+            boolean isHeir = need.of(Unclaimed.OWNER).signum() > 0 && stranded.isHeirOfUnclaimed(need.space, leased);
             if (lacking.signum() <= 0
                     || giver.equals(need.taker)
-                    || need.of(giver).signum() <= 0) {
+                    || (need.of(giver).signum() <= 0 && !isHeir)) {
                 continue;
             }
             Optional<Store.Lease> idle = store.leaseIfEnded(leased, settings.lease());
             if (idle.isPresent()) {
-                lacking = lacking.subtract(transfer(idle.get(), giver, need, lacking));
+                lacking = lacking.subtract(transfer(idle.get(), giver, isHeir, need, lacking));
             } else {
                 store.signal(
                         need.space,
@@ -155,7 +169,7 @@ public final class RightsFetcher {
     }
 
     /* returns how many rights were transferred */
-    private BigInteger transfer(Store.Lease lease, ReplicaId giver, Need need, BigInteger lacking) {
+    private BigInteger transfer(Store.Lease lease, ReplicaId giver, boolean isHeir, Need need, BigInteger lacking) {
         try (Replica copy = settings.replica(need.space).open()) {
             /* A read may lag, so it has to reach the head that a commit under the lease has seen. */
             Store.Head head = lease.append(List.of(new Store.Append(need.space, need.generation, List.of())))
@@ -172,11 +186,14 @@ public final class RightsFetcher {
                 return BigInteger.ZERO;
             }
             ReplicatedBoundedCounter counter = copy.boundedCounter(need.counter);
+            long lastEvent = copy.version().get(giver);
+            if (isHeir) {
+                BigInteger unused = counter.reclaimRights(Unclaimed.OWNER, giver);
+            }
             BigInteger given = counter.ownRights().min(lacking);
             if (given.signum() <= 0) {
                 return BigInteger.ZERO;
             }
-            long lastEvent = copy.version().get(giver);
             counter.transfer(given.longValueExact(), need.taker);
             Store.Change change = new Store.Change(settings.name(), Entries.pack(events));
             Map<String, byte[]> marks = Takeovers.mark(giver, lastEvent, HeldLease.newLineage());

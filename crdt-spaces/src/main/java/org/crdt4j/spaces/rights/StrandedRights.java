@@ -112,6 +112,21 @@ public final class StrandedRights {
         }
     }
 
+    /** Takes the unclaimed rights of a space, unless another identity of the pool is the one that may. */
+    void takeUnclaimed(LoadedSpace loaded) {
+        if (loaded.lineage() != 0
+                && ReplicaLog.of(loaded.replica()).ownersOfRights().contains(Unclaimed.OWNER)
+                && becomeHeir(loaded, Unclaimed.OWNER, recordIdentities(loaded.lease()))) {
+            var unused = loaded.replica().reclaimRights(Unclaimed.OWNER);
+        }
+    }
+
+    /** Returns whether an identity of the pool is the one that may take the unclaimed rights of a space. */
+    boolean isHeirOfUnclaimed(String space, long leased) {
+        return Arrays.equals(
+                store.mark(space, HEIRS + HexFormat.of().toHexDigits(Unclaimed.OWNER.id())), bytesOf(leased));
+    }
+
     /* Processes that reclaimed at the same time would each sell the same rights. So a mark names the one identity that may. */
     private boolean becomeHeir(LoadedSpace loaded, ReplicaId owner, Set<Long> former) {
         String name = HEIRS + HexFormat.of().toHexDigits(owner.id());
@@ -143,6 +158,9 @@ public final class StrandedRights {
 
     /** Adds advice to the refusal of a bounded counter if its space has stranded rights. */
     public InsufficientRightsException explain(LoadedSpace loaded, InsufficientRightsException refusal) {
+        if (settings.isClient()) {
+            return Unclaimed.refusalAtClient();
+        }
         String message = String.valueOf(refusal.getMessage());
         return loaded.hasStrandedRights && !message.endsWith(ADVICE)
                 ? new InsufficientRightsException(message + ". In this space, " + ADVICE)

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Settings(
         String name,
         boolean isClient,
+        boolean keepsEmptyObjects,
         long memory,
         Duration idle,
         Duration lease,

@@ -13,6 +13,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.InitialContent;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Generation;
@@ -126,6 +127,7 @@ final class Exchange {
             }
             VersionVector claimed = sync.has().applyTo(signed.version());
             if (uploads) {
+                InitialUploads.check(hub, watch, loaded, sync.has().entries().keySet());
                 accept(loaded, sync.upload(), signed.version());
             } else if (verdict == Frame.Verdict.READ_ONLY) {
                 noteChangesOfReader(claimed, loaded.replica().version());
@@ -225,7 +227,7 @@ final class Exchange {
         return origin -> {
             if (watch.lost.contains(origin) && reach.get(origin) <= vouched.get(origin)) {
                 return true;
-            } else if (!session.key().owns(space, origin)) {
+            } else if (!session.key().owns(space, origin) && !InitialContent.isInitial(origin)) {
                 return false;
             } else if (version.get(origin) == 0 && added.add(origin) && added.size() > MAX_NEW_IDENTITIES) {
                 throw new LimitExceededException("an upload may have " + MAX_NEW_IDENTITIES + " new identities");

@@ -3,6 +3,7 @@ package org.crdt4j.spaces.server;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -19,6 +20,7 @@ import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.protocol.Input;
 import org.crdt4j.spaces.protocol.Output;
+import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
@@ -33,12 +35,13 @@ public final class Hub implements SocketEndpoint {
 
     static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
 
-    /** The first byte of the signals between endpoints. One of the three kinds follows. */
+    /** The first byte of the signals between endpoints. One of the kinds below follows. */
     private static final byte SIGNAL = 2;
 
     static final byte ACCESS_CHANGED = 1;
     static final byte WHO_IS_HERE = 2;
     static final byte PEER = 3;
+    private static final byte LIST_CHANGED = 12;
 
     private static final int NAMES_OF_A_QUERY = 1_000;
 
@@ -192,6 +195,18 @@ public final class Hub implements SocketEndpoint {
         }
     }
 
+    /** Lists the spaces of a user again, soon, here and at the other servers. */
+    public void spacesChanged(String user) {
+        listAgain(user);
+        signalSoon(Secrets.SPACE, LIST_CHANGED, user.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void listAgain(String user) {
+        if (connectionsByUser.containsKey(user)) {
+            sessions.forEach(session -> session.listing.changed(user));
+        }
+    }
+
     /** Tells the other endpoints something, without waiting for the store. The signal may get lost. */
     void signalSoon(String space, byte kind, byte[] content) {
         spaces.signals().send(space, signalOf(kind, content));
@@ -237,6 +252,8 @@ public final class Hub implements SocketEndpoint {
                     return;
                 } else if (kind == ACCESS_CHANGED) {
                     watchersOf(space).forEach(Watch::recheckSoon);
+                } else if (kind == LIST_CHANGED) {
+                    listAgain(new String(in.rest(), StandardCharsets.UTF_8));
                 } else if (kind == WHO_IS_HERE) {
                     rooms.receive(space, true, Map.of());
                 } else if (kind == PEER && Frames.decode(in.rest()) instanceof Frame.Peer peer) {

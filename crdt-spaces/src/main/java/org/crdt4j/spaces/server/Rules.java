@@ -2,9 +2,12 @@
 package org.crdt4j.spaces.server;
 
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Authenticator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the application has set for an endpoint.
@@ -38,6 +41,10 @@ public record Rules(
      *
      * @param name for the history and for presence
      * @param access by the name of a space
+     * @param spaces lists the spaces of the user; null if the application does not list them
      */
-    public record User(String name, Function<String, Access> access) {}
+    public record User(
+            String name,
+            Function<String, Access> access,
+            @Nullable Supplier<? extends Collection<String>> spaces) {}
 }

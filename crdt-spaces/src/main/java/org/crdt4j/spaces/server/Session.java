@@ -44,6 +44,7 @@ final class Session implements QueuedSession {
     static final int QUEUED_BYTES = 1 << 20;
 
     final Allowance allowance;
+    final Listing listing;
     final Watches watches;
     final Delays delays;
     private final Hub hub;
@@ -87,6 +88,7 @@ final class Session implements QueuedSession {
         serveSoon = coalescing(() -> {});
         recheckSoon = coalescing(() -> recheckAt = 0);
         allowance = new Allowance(hub);
+        listing = new Listing(hub, this);
         delays = new Delays(frame -> connection.send(Frames.encode(frame)));
         watches = new Watches(hub, this);
         requests = new Requests(hub, this, watches);
@@ -142,6 +144,9 @@ final class Session implements QueuedSession {
             }
             allowance.spend((long) Allowance.NAME * watch.spaces().size());
             send(watches.compare(watch));
+        } else if (frame instanceof Frame.ListSpaces request) {
+            allowance.spend(Allowance.REQUEST);
+            listing.ask(request);
         } else if (frame instanceof Frame.Here here) {
             watches.visit(here);
         } else if (frame instanceof Frame.Held held) {
@@ -184,6 +189,7 @@ final class Session implements QueuedSession {
         }
         user = found;
         watches.recheckAll();
+        listing.refresh();
     }
 
     private void recheck() {
@@ -312,6 +318,7 @@ final class Session implements QueuedSession {
             beat();
         }
         boolean isDone = requests.send();
+        isDone &= listing.serve();
         for (Watch watch : List.copyOf(due)) {
             due.remove(watch);
             if (!watches.serve(watch)) {

@@ -15,6 +15,11 @@ public final class ClientsMark {
         return store.mark(space, NAME) != null;
     }
 
+    /** Returns whether a store has served any client. */
+    public static boolean isSetAnywhere(Store store) {
+        return !store.marksNamed(NAME, "", 1).isEmpty();
+    }
+
     /** Sets the mark, unless it is set. */
     @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
     public static void set(Store store, String space, int generation) {

@@ -39,7 +39,9 @@ public final class Copies {
         VersionVector version;
         /* The copy lives for a moment only, so it could never wait out a retention. */
         try (Replica copy = settings.replica(space).retention(Duration.ZERO).open()) {
-            if (settings.isClient()) { // it has to tell its server of removals, also after the database was restored
+            if (settings
+                    .keepsEmptyObjects()) { // a device has to tell its server of removals, also after the database was
+                // restored
                 ReplicaLog.of(copy).keepEmptyObjects(Integer.MAX_VALUE);
             }
             fill(copy, space, whole);

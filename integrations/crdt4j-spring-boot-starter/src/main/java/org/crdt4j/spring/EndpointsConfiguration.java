@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import java.security.Principal;
 import java.util.List;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.SpaceEndpoint;
@@ -34,14 +35,16 @@ class EndpointsConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        SpaceEndpoint crdt4jSpaceEndpoint(@Nullable Spaces spaces, @Nullable SpaceAccess access) {
+        SpaceEndpoint crdt4jSpaceEndpoint(
+                @Nullable Spaces spaces, @Nullable SpaceAccess access, @Nullable UserSpaces lists) {
             SpaceAccess rules =
                     required(access, CLIENTS + " needs a SpaceAccess bean, which says who may use which space");
-            return SpaceEndpoint.builder(
-                            required(spaces, CLIENTS + " needs crdt4j.spaces.enabled=true"),
-                            rules::authenticate,
-                            rules::of)
-                    .build();
+            SpaceEndpoint.Builder<Principal> endpoint = SpaceEndpoint.builder(
+                    required(spaces, CLIENTS + " needs crdt4j.spaces.enabled=true"), rules::authenticate, rules::of);
+            if (lists != null) {
+                endpoint.spacesOf(lists::of);
+            }
+            return endpoint.build();
         }
     }
 

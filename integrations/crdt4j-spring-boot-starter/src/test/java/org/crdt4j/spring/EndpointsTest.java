@@ -10,7 +10,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
+import java.security.Principal;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
@@ -18,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.MemoryNetwork;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -105,6 +109,44 @@ final class EndpointsTest {
                             () -> Application.start(Database.class, "crdt4j.spaces.enabled=true", property));
                     assertTrue(refusal.getMessage().contains(hint), refusal::getMessage);
                 });
+    }
+
+    static class Assignments extends Database {
+
+        @Bean
+        SpaceAccess everyToken() {
+            return new SpaceAccess() {
+                @Override
+                public Access of(Principal user, String space) {
+                    return Access.READ;
+                }
+
+                @Override
+                public Optional<Principal> authenticate(String token, Handshake handshake) {
+                    return Optional.of(() -> token);
+                }
+            };
+        }
+
+        @Bean
+        UserSpaces jobs() {
+            return user -> List.of("jobs/" + user.getName());
+        }
+    }
+
+    @Test
+    void beanThatListsSpaces_reachesTheClients() {
+        try (ConfigurableApplicationContext application = Application.start(
+                        Assignments.class, "crdt4j.spaces.enabled=true", "crdt4j.spaces.endpoint.path=/spaces");
+                Spaces ann = Spaces.builder("ann")
+                        .store(new MemoryStore())
+                        .server(
+                                new MemoryNetwork(
+                                        application.getBean(SpaceEndpoint.class), task -> new Thread(task).start()),
+                                () -> "ann")
+                        .open()) {
+            assertEquals(Set.of("jobs/ann"), ann.mySpaces().refresh().join());
+        }
     }
 
     @Test

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.counter.BoundedCounter;
+import org.crdt4j.counter.Rights;
+import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.initial.IdentityChange;
+import org.crdt4j.replica.initial.InitialEvents;
+import org.crdt4j.replica.initial.InitialIds;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.set.AddWinsSet;
+import org.jspecify.annotations.Nullable;
+
+/** Gives events that no other replica has seen to new identities, so that a client of crdt-spaces may upload them as its own. */
+@InternalApi
+public final class Adoption {
+
+    private static final int MAX_ATTEMPTS = 1 << 20;
+
+    /* The name of an object that stays empty, for events that change nothing. */
+    private static final String NOTHING = "$crdt4j";
+
+    private final Replica source;
+    private final Replica target;
+    private final Codec codec;
+    private final Map<Long, ReplicaId> before = new HashMap<>();
+    private final Map<Long, ReplicaId> after = new HashMap<>();
+
+    private Adoption(Replica source, Replica target) {
+        this.source = source;
+        this.target = target;
+        codec = source.state().codec().plain();
+    }
+
+    /**
+     * Fills an empty replica with the content of another one. No other thread may use either.
+     *
+     * @param writers the identities that are replaced
+     * @param identities supplies a random new identity each time
+     * @param initial the messages of the initial content that was written to the source
+     * @throws org.crdt4j.error.CrdtException if an object cannot be read
+     */
+    public static void copy(
+            Replica source,
+            Replica target,
+            Set<ReplicaId> writers,
+            Supplier<ReplicaId> identities,
+            List<byte[]> initial) {
+        Adoption adoption = new Adoption(source, target);
+        List<byte[]> state = new ArrayList<>();
+        source.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
+        adoption.choose(state, writers, identities);
+        IdentityChange change = new IdentityChange(adoption.codec, adoption::successorOf);
+        target.log()
+                .replay(state.stream()
+                        .map(message -> change.apply(message, source.knownTypes()))
+                        .toList());
+        target.log().atomically(() -> {
+            initial.forEach(adoption::repeatDeletion);
+            adoption.after.values().forEach(adoption::finish);
+            return true;
+        });
+    }
+
+    /* Each new identity takes the place of the old one in the order of all identities that the state names. */
+    private void choose(List<byte[]> state, Set<ReplicaId> writers, Supplier<ReplicaId> identities) {
+        NavigableSet<Long> named = new TreeSet<>(Long::compareUnsigned);
+        IdentityChange collecting = new IdentityChange(codec, identity -> {
+            named.add(identity.id());
+            return identity;
+        });
+        state.forEach(message -> collecting.apply(message, source.knownTypes()));
+        for (ReplicaId writer : new TreeSet<>(writers)) {
+            Long low = named.lower(writer.id());
+            Long high = named.higher(writer.id());
+            named.remove(writer.id());
+            ReplicaId next = identities.get();
+            for (int attempt = 0; !isBetween(low, next.id(), high); attempt++) {
+                if (attempt == MAX_ATTEMPTS) {
+                    throw new IllegalStateException("no identity can take the place of " + writer);
+                }
+                next = identities.get();
+            }
+            named.add(next.id());
+            before.put(writer.id(), writer);
+            after.put(writer.id(), next);
+        }
+    }
+
+    private static boolean isBetween(@Nullable Long low, long id, @Nullable Long high) {
+        return (low == null || Long.compareUnsigned(low, id) < 0)
+                && (high == null || Long.compareUnsigned(id, high) < 0);
+    }
+
+    private ReplicaId successorOf(ReplicaId identity) {
+        ReplicaId from = before.get(identity.id());
+        ReplicaId to = after.get(identity.id());
+        return from == null || to == null ? identity : IdentityChange.moved(identity, from, to);
+    }
+
+    /* The source may have deleted initial content and dropped its object. The server may have the same content, and has to hear of that. */
+    private void repeatDeletion(byte[] message) {
+        Message.Push content = (Message.Push) codec.decode(MessageFormat.INSTANCE, message);
+        CrdtType<?, ?, ?> type = source.knownTypes().find(content.row().type());
+        boolean isKept = target.state()
+                .objects()
+                .find(content.row().name(), type.name())
+                .filter(entry -> entry.clock().contiguous(content.origin()) > 0)
+                .isPresent();
+        if (!isKept && type instanceof CausalType<?, ?, ?> && target.version().get(content.origin()) > 0) {
+            target.log().replay(List.of(encode(new InitialEvents(codec).withdrawal(type, content))));
+        }
+    }
+
+    /* No replica runs under the identity again, so it gives up its rights. Its last event has to be on an object that is uploaded, or the
+     * server would never have all its events. */
+    private void finish(ReplicaId writer) {
+        boolean endsOnAnObject = false;
+        for (ObjectEntry<?, ?, ?> entry :
+                target.state().objects().startingWith("").toList()) {
+            if (entry.isReadable() && entry.crdt() instanceof BoundedCounter live) {
+                BoundedCounter own = new BoundedCounter(InitialEvents.context(writer, 0));
+                own.join(live.state());
+                Rights transfer = own.transfer(own.ownRights().longValueExact(), InitialIds.SHARED);
+                if (!transfer.isBottom()) {
+                    append(writer, entry.name(), BoundedCounter.type(), transfer);
+                }
+            }
+            endsOnAnObject |= !ObjectNames.isInternal(entry.name())
+                    && entry.clock().contiguous(writer) == target.version().get(writer);
+        }
+        if (!endsOnAnObject) {
+            append(writer, NOTHING, AddWinsSet.type(), AddWinsSet.type().bottom());
+        }
+    }
+
+    private <D extends Delta<D>> void append(ReplicaId writer, String object, CrdtType<?, D, ?> type, D delta) {
+        long last = target.version().get(writer);
+        Message.Row row = Message.Row.ofDelta(object, type, codec.encode(type.format(), delta));
+        target.log().replay(List.of(encode(new Message.Push(writer, last + 1, last + 1, last, row))));
+    }
+
+    private byte[] encode(Message.Push push) {
+        return codec.encode(MessageFormat.INSTANCE, push);
+    }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.protocol.Capability;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Listings;
+import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SpaceList;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the server's list of the user's spaces. The public methods are thread-safe, and the client's queue owns the rest. */
+final class MySpaces implements SpaceList {
+
+    private static final String MARK = "listed";
+    private static final String NO_LIST = "the server does not list the spaces of its users: set spacesOf(...) on its"
+            + " endpoint, which needs crdt4j 0.4.0 or later";
+
+    private final Client client;
+    private final Observed<Optional<SortedSet<String>>> known;
+
+    /* The futures of the application, by the number of the request that answers them. */
+    private final NavigableMap<Long, CompletableFuture<Set<String>>> waiting = new TreeMap<>();
+    private long requests;
+
+    /* The next list, while its parts are arriving. */
+    private @Nullable SortedSet<String> next;
+
+    MySpaces(Client client) {
+        this.client = client;
+        known = new Observed<>(Optional.empty(), client.callbacks);
+    }
+
+    /** Reads the list of the previous run. */
+    void load() {
+        byte[] stored = client.spaces.deviceStore().mark(Secrets.SPACE, MARK);
+        if (stored != null) {
+            SortedSet<String> names = Collections.unmodifiableSortedSet(Listings.fromBytes(stored));
+            known.set(Optional.of(names));
+            names.forEach(client::use);
+        }
+    }
+
+    @Override
+    public Optional<Set<String>> names() {
+        return known.get().map(names -> names);
+    }
+
+    @Override
+    public Subscription onChange(Consumer<? super Set<String>> listener) {
+        Objects.requireNonNull(listener, "listener");
+        return known.listen(names -> names.ifPresent(listener));
+    }
+
+    @Override
+    public CompletableFuture<Set<String>> refresh() {
+        CompletableFuture<Set<String>> future = new CompletableFuture<>();
+        client.post(
+                () -> {
+                    waiting.values().removeIf(CompletableFuture::isDone); // cancelled, or out of time
+                    waiting.put(++requests, future);
+                    if (client.connection.offline() == null) {
+                        ask();
+                    }
+                },
+                () -> fail(future, Reasons.CLOSED.message()));
+        return future;
+    }
+
+    void connected() {
+        next = null;
+        requests++;
+        ask();
+    }
+
+    private void ask() {
+        if (client.connection.supports(Capability.LIST_OF_SPACES)) {
+            long digest = known.get().map(Listings::digest).orElse(Listings.UNKNOWN);
+            client.connection.send(new Frame.ListSpaces(requests, digest));
+        } else {
+            failAll(NO_LIST);
+        }
+    }
+
+    void take(Frame.Listed listed) {
+        SortedSet<String> names = next == null ? new TreeSet<>(known.get().orElseGet(TreeSet::new)) : next;
+        next = names;
+        switch (listed.part()) {
+            case CLEAR -> names.clear();
+            case REMOVED -> listed.names().forEach(names::remove);
+            case ADDED -> names.addAll(listed.names());
+            case END -> finish(listed.request(), Collections.unmodifiableSortedSet(names));
+            case NO_LIST -> failAll(NO_LIST);
+        }
+    }
+
+    private void finish(long request, SortedSet<String> names) {
+        next = null;
+        Optional<SortedSet<String>> before = known.get();
+        if (!before.equals(Optional.of(names))) {
+            save(names);
+            Set<String> earlier = before.orElseGet(TreeSet::new);
+            names.stream()
+                    .filter(name -> !earlier.contains(name))
+                    .map(client::track)
+                    .forEach(this::askAbout);
+            earlier.stream()
+                    .filter(name -> !names.contains(name))
+                    .map(client.tracks.byName::get)
+                    .forEach(this::askAbout);
+            known.set(Optional.of(names));
+        }
+        Map<Long, CompletableFuture<Set<String>>> answered = waiting.headMap(request, true);
+        answered.values().forEach(future -> client.callbacks.execute(() -> future.complete(names)));
+        answered.clear();
+    }
+
+    /* Access usually changes with the list. Only the answer of the access rule takes a space from the device. */
+    private void askAbout(@Nullable Track track) {
+        if (track != null) {
+            track.isOutdated = true;
+            client.rounds.consider(track);
+        }
+    }
+
+    private void save(SortedSet<String> names) {
+        Store store = client.spaces.deviceStore();
+        Map<String, byte @Nullable []> mark = new HashMap<>();
+        mark.put(MARK, Listings.toBytes(names));
+        store.mark(Secrets.SPACE, Secrets.generation(store), MARK, store.mark(Secrets.SPACE, MARK), mark);
+    }
+
+    void failAll(String reason) {
+        waiting.values().forEach(future -> fail(future, reason));
+        waiting.clear();
+    }
+
+    private void fail(CompletableFuture<Set<String>> future, String reason) {
+        client.callbacks.execute(() -> future.completeExceptionally(new IllegalStateException(reason)));
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.initial;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.crdt4j.replica.InitialContent;
+import org.crdt4j.replica.InitialContent.Event;
+import org.crdt4j.replica.Transaction;
+import org.crdt4j.spaces.loaded.Caller;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.runtime.Settings;
+
+/** Runs the application's call that gives objects their initial content. Thread-safe. */
+public record Initializer(Settings settings, LoadedSpaces spaces) {
+
+    /** Returns whether the space has got events. */
+    public boolean initialize(String space, Consumer<? super Transaction> content) {
+        Caller.checkOutside("initialize");
+        List<Event> events = spaces.use(
+                space,
+                loaded -> InitialContent.of(loaded.replica())
+                        .prepare(() -> settings.replica(space), content, settings.isClient()));
+        if (events.isEmpty()) {
+            return false;
+        }
+        spaces.reader.refresh(space); // another process may have written the objects a moment ago
+        return spaces.use(space, loaded -> add(loaded, claimed(loaded, events)));
+    }
+
+    /* If a client has the claim with other content, its upload brings that content. */
+    private List<Event> claimed(LoadedSpace loaded, List<Event> events) {
+        Claims claims = new Claims(spaces.openStore(), loaded.name());
+        Set<Long> done = InitialContent.objectsOf(loaded.replica().version());
+        List<Event> winners = new ArrayList<>();
+        for (Event event : events) {
+            if (done.contains(InitialContent.objectOf(event.identity()))) {
+                continue;
+            }
+            Event first = InitialContent.isContent(event.identity())
+                    ? claims.claim(loaded.generation().number(), event, System.currentTimeMillis())
+                    : event;
+            if (first.message().length > 0) {
+                winners.add(first);
+            } else if (first.identity().equals(event.identity())) {
+                winners.add(event);
+            }
+        }
+        return winners;
+    }
+
+    private static boolean add(LoadedSpace loaded, List<Event> events) {
+        InitialContent initial = InitialContent.of(loaded.replica());
+        return loaded.addMessages(log -> {
+            for (Event event : events) {
+                if (initial.add(event)) {
+                    log.add(event.message());
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.OrElse;
+import org.crdt4j.faults.Cable;
+import org.crdt4j.faults.Devices;
+import org.crdt4j.faults.Devices.Device;
+import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.replica.Transaction;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncStatus.State;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class InitialContentTest {
+    private final Devices devices = new Devices();
+    private final MemoryStore database = new MemoryStore();
+
+    @AfterEach
+    void close() {
+        devices.close();
+    }
+
+    private final Server server = devices.server(database);
+
+    record Settings(
+            @OrElse("") String theme,
+            @OrElse("") String font,
+            Set<String> tags,
+            @MergeAs(Kind.COUNTER) long credit) {}
+
+    private static void first(Transaction tx) {
+        tx.<String>list("list").addAll(List.of("milk", "bread"));
+        tx.<String>movableList("movable").addAll(List.of("one", "two"));
+        tx.text("text").append("hello dear world");
+        tx.counter("counter").increment(10);
+        tx.pnCounter("pn").increment(10);
+        tx.register("colour").assign("blue");
+        tx.register("cleared").assign("old");
+        tx.<String, String>map("map").put("a", "1");
+        List.of("x", "y").forEach(tx.set("set")::add);
+        tx.document("settings").write(new Settings("light", "serif", Set.of("p", "q"), 5));
+    }
+
+    private static void second(Transaction tx) {
+        tx.<String>list("list").addAll(List.of("milk", "bread", "eggs"));
+        tx.<String>movableList("movable").addAll(List.of("one", "two", "three"));
+        tx.text("text").append("hello dear world again");
+        tx.counter("counter").increment(20);
+        tx.pnCounter("pn").increment(10);
+        tx.register("colour").assign("green");
+        tx.register("cleared").assign("new");
+        tx.<String, String>map("map").put("a", "2");
+        List.of("z", "y", "x").forEach(tx.set("set")::add);
+        tx.document("settings").write(new Settings("dark", "sans", Set.of("p", "q"), 7));
+        tx.register("added").assign("later");
+    }
+
+    private static void editAsAnn(Space space) {
+        space.list("list").remove(0);
+        space.counter("counter").increment(1);
+        space.register("colour").assign("red");
+        space.set("set").remove("x");
+        space.document("settings").update(it -> it.at("theme").assign("ann"));
+    }
+
+    private static void editAsBob(Space space) {
+        space.<String>list("list").add(2, "tea");
+        space.movableList("movable").remove(1);
+        space.text("text").delete(6, 11);
+        space.counter("counter").increment(2);
+        space.pnCounter("pn").increment(2);
+        space.register("cleared").clear();
+        space.map("map").remove("a");
+        space.set("set").remove("y");
+        space.document("settings").update(it -> it.at("font").assign("bob"));
+    }
+
+    private static List<Object> values(Space space) {
+        return List.of(
+                space.list("list").snapshot().stream()
+                        .map(String::valueOf)
+                        .sorted()
+                        .toList(),
+                space.movableList("movable").snapshot(),
+                space.text("text").toString(),
+                space.counter("counter").value(),
+                space.pnCounter("pn").value(),
+                space.register("colour").value(),
+                space.register("cleared").value(),
+                space.map("map").snapshot(),
+                space.set("set").snapshot(),
+                space.document("settings").read(Settings.class));
+    }
+
+    private static final List<Object> BOTH_EDITS = List.of(
+            List.of("bread", "tea"),
+            List.of("one"),
+            "hello world",
+            13L,
+            12L,
+            Optional.of("red"),
+            Optional.empty(),
+            Map.of(),
+            Set.of(),
+            new Settings("ann", "bob", Set.of("p", "q"), 5));
+
+    private Device edited(String user, Consumer<Transaction> defaults, Consumer<Space> edits) {
+        Device device = offline(user, new MemoryStore());
+        device.space("s").initialize(defaults);
+        edits.accept(device.space("s"));
+        return device;
+    }
+
+    private void meet(Device... all) {
+        for (Device device : all) {
+            device.goOnline();
+            device.synced("s");
+        }
+        for (Device device : all) {
+            assertEquals(values(server.space("s")), values(device.synced("s")));
+        }
+    }
+
+    private Device restarted(Device device, String user) {
+        device.spaces().close();
+        return offline(user, device.store());
+    }
+
+    @Test
+    void twoOfflineDevicesShareOneCopyAndKeepBothEdits() {
+        Device ann = edited("ann", InitialContentTest::first, InitialContentTest::editAsAnn);
+        Device bob = restarted(edited("bob", InitialContentTest::first, InitialContentTest::editAsBob), "bob");
+        meet(ann, bob, edited("eve", InitialContentTest::first, space -> {}));
+        server.space("s").initialize(InitialContentTest::first);
+        assertEquals(BOTH_EDITS, values(server.space("s")));
+    }
+
+    @Test
+    void editsOfOtherDefaultsAreRepeatedOnThoseThatCameFirst() {
+        Device ann = edited("ann", InitialContentTest::first, InitialContentTest::editAsAnn);
+        Device bob = restarted(edited("bob", InitialContentTest::second, InitialContentTest::editAsBob), "bob");
+        meet(ann, bob);
+        assertEquals(BOTH_EDITS, values(server.space("s")));
+        assertEquals(Optional.of("later"), ann.space("s").register("added").value());
+
+        Device eve = edited(
+                "eve",
+                InitialContentTest::second,
+                space -> space.counter("counter").increment(100));
+        meet(eve, restarted(bob, "bob"));
+        List<Object> expected = new ArrayList<>(BOTH_EDITS);
+        expected.set(3, 113L);
+        assertEquals(expected, values(server.space("s")));
+    }
+
+    @Test
+    void theOrderOfIterationDoesNotMatter() {
+        Device ann = edited("ann", tx -> List.of("a", "b", "c").forEach(tx.set("set")::add), space -> {});
+        Device bob = edited("bob", tx -> List.of("c", "a", "b").forEach(tx.set("set")::add), space -> {});
+        assertEquals(ann.space("s").readToken(), bob.space("s").readToken());
+    }
+
+    @Test
+    void twoServersStoreOneOfTwoContents() {
+        Server other = devices.server(database);
+        for (int round = 0; round < 10; round++) {
+            Space here = server.space("s" + round);
+            Space there = other.space("s" + round);
+            CompletableFuture<Void> racing = CompletableFuture.supplyAsync(() -> there.confirm(
+                            () -> there.initialize(tx -> tx.list("ids").add(UUID.randomUUID()))))
+                    .thenCompose(stored -> stored);
+            done(here.confirm(() -> here.initialize(tx -> tx.list("ids").add(UUID.randomUUID()))));
+            done(racing);
+            here.refresh();
+            assertEquals(1, here.list("ids").size());
+        }
+    }
+
+    @Test
+    void twoDevicesThatUploadAtOnceToTwoServersLeaveOneCopy() {
+        Device ann = devices.device("ann", server);
+        Device bob = devices.device("bob", devices.server(database));
+        for (int round = 0; round < 10; round++) {
+            String name = "s" + round;
+            ann.synced(name);
+            bob.synced(name);
+            ann.space(name).initialize(tx -> tx.list("list").add("first"));
+            bob.space(name).initialize(tx -> tx.list("list").add("second"));
+            CompletableFuture<Void> both = CompletableFuture.allOf(
+                    ann.space(name).sync().synced(), bob.space(name).sync().synced());
+            until(() -> {
+                ann.cable().fire(delay -> delay.toSeconds() < 10);
+                bob.cable().fire(delay -> delay.toSeconds() < 10);
+                return both.isDone();
+            });
+            assertEquals(1, ann.synced(name).list("list").size());
+            assertEquals(1, bob.synced(name).list("list").size());
+        }
+    }
+
+    @Test
+    void deletedContentStaysDeletedAfterItsObjectIsDropped() {
+        Space space = server.space("s");
+        space.list("plain").add("mine");
+        Consumer<Transaction> defaults = tx -> {
+            tx.list("list").add("milk");
+            tx.list("plain").add("milk");
+        };
+        space.initialize(defaults);
+        assertEquals(List.of("mine"), space.list("plain").snapshot());
+        space.list("list").delete();
+        space.list("plain").delete();
+        space.history().erase();
+
+        Server later = devices.server(database);
+        later.space("s").initialize(defaults);
+        List<Device> fresh = List.of(
+                edited("ann", defaults, none -> {}),
+                edited("bob", tx -> tx.list("list").add("tea"), none -> {}));
+        for (Device device : fresh) {
+            device.cable().leadTo(later.endpoint());
+            device.goOnline();
+            assertEquals(List.of(), device.synced("s").names("", "", 10));
+        }
+        assertEquals(List.of(), later.space("s").names("", "", 10));
+    }
+
+    @Test
+    void contentThatWasWrittenWithoutTheCallIsNotDoubled() {
+        server.space("s").update(InitialContentTest::first);
+        editAsAnn(server.space("s"));
+        server.space("s").pnCounter("pn").increment(-10);
+        meet(edited("bob", InitialContentTest::first, InitialContentTest::editAsBob));
+        assertEquals(BOTH_EDITS, values(server.space("s")));
+    }
+
+    @Test
+    void aUserWhoMayOnlyReadSeesDefaultsUntilTheSpaceHasItsOwn() {
+        devices.access.put("bob s", Access.READ);
+        Device bob = edited("bob", InitialContentTest::second, space -> {});
+        bob.goOnline();
+        assertEquals(20, bob.synced("s").counter("counter").value());
+        assertEquals(List.of(), server.space("s").names("", "", 10));
+
+        server.space("s").initialize(InitialContentTest::first);
+        assertEquals(values(server.space("s")), values(bob.synced("s")));
+        bob.await("s", State.STORED);
+        assertEquals(List.of(), bob.losses());
+    }
+
+    @Test
+    void whatCouldNotBeOneCopyIsRefusedAndChangesNothing() {
+        Space space = offline("ann", new MemoryStore()).space("s");
+        List<Consumer<Transaction>> refused = List.of(
+                tx -> tx.list("ids").add(UUID.randomUUID()),
+                tx -> tx.register("task/" + UUID.randomUUID()).assign("x"),
+                tx -> tx.boundedCounter("stock").increment(5),
+                tx -> tx.causalLog("log").append("welcome"));
+        for (Consumer<Transaction> content : refused) {
+            assertThrows(
+                    IllegalArgumentException.class,
+                    () -> space.initialize(
+                            content.andThen(tx -> tx.counter("fine").increment())));
+        }
+        assertEquals(List.of(), space.names("", "", 10));
+    }
+
+    @Test
+    void aStoreThatWasUsedWithoutAServerMergesItsDefaultsAndEdits() {
+        meet(edited("ann", InitialContentTest::first, InitialContentTest::editAsAnn));
+        MemoryStore file = new MemoryStore();
+        try (Spaces alone = Spaces.builder("bob").store(file).open()) {
+            alone.space("s").initialize(InitialContentTest::second);
+            editAsBob(alone.space("s"));
+        }
+        meet(offline("bob", file));
+        assertEquals(BOTH_EDITS, values(server.space("s")));
+    }
+
+    @Test
+    void defaultsThatWereDeletedBeforeTheFirstSignInLeaveTheServerToo() {
+        server.space("s").initialize(InitialContentTest::first);
+        MemoryStore file = new MemoryStore();
+        try (Spaces alone = Spaces.builder("bob").store(file).open()) {
+            alone.space("s").initialize(InitialContentTest::first);
+            alone.space("s").list("list").delete();
+            alone.space("s").history().erase();
+        }
+        meet(offline("bob", file));
+        assertEquals(List.of(), server.space("s").list("list").snapshot());
+    }
+
+    private Device offline(String user, Store store) {
+        Cable cable = new Cable(server.endpoint());
+        cable.cut();
+        return devices.device(() -> user, cable, store);
+    }
+}
