@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock the time that clients are told
  * @param pollTicks how often the store is asked for changes of the watched spaces
  * @param recheckTicks how often tokens and access are checked without a cause
- * @param maxTotalWaitingBytes of the large answers of all connections
+ * @param maxTotalWaitingBytes of the downloads that are in memory for all connections
  * @param maxTotalWatchBytes of the heap, for the watches of all connections
  */
 public record Rules(
