@@ -1,36 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
-import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.jspecify.annotations.Nullable;
 
 /** A component of a record as a field of a document: its kind, its default, and the checks that its class fits them. */
 final class Component {
-
-    private static final System.Logger LOG = System.getLogger(Policy.class.getName());
-
-    /* the components of each record that have been named in the log */
-    private static final ClassValue<Set<String>> LOGGED = new ClassValue<>() {
-        @Override
-        protected Set<String> computeValue(Class<?> type) {
-            return ConcurrentHashMap.newKeySet();
-        }
-    };
 
     private final String name;
     private final Kind kind;
@@ -39,41 +25,31 @@ final class Component {
     private final FieldForm field;
     private final @Nullable Object orElse;
     private final RecordHistory.Entry history;
-    private final DeclaredChanges changes;
+    private final Merging merging;
+    private final Advice advice;
 
     /* the default of the history, if it applies and differs from orElse */
     private final @Nullable Object whereAbsent;
 
-    /* a map or a list that is a register only because no kind was declared */
-    private final boolean isUndeclaredCollection;
+    /* a thread that misses another one's write only repeats the search for advice */
+    private boolean isAdvised;
 
-    /** Creates a component. What a policy gives, a kind or the kind of a map, takes precedence over the annotations. */
+    /** Creates a component. What a policy gives takes precedence over the annotations. */
     Component(
             RecordComponent component,
-            @Nullable Enum<?> given,
+            @Nullable Merging given,
             @Nullable Object orElse,
             @Nullable Policy<?> nested,
             RecordHistory.Entry history,
             DeclaredChanges changes) {
         this.history = history;
-        this.changes = changes;
         name = component.getName();
         accessor = component.getAccessor();
-        Class<?> type = component.getType();
-        optional = type == Optional.class;
-        Type whole = component.getGenericType();
-        Type content = optional ? ValueForm.argument(whole, 0) : whole;
-        Enum<?> declared = given != null ? given : annotated(component);
-        isUndeclaredCollection = declared == null && (type == Map.class || type == List.class);
-        if (declared instanceof MapKind values) {
-            field = mapOf(component, values, whole, nested);
-        } else {
-            Kind chosen = declared != null
-                    ? (Kind) declared
-                    : type == Set.class ? Kind.SET : singleKindOf(ValueForm.rawClass(content));
-            field = formOf(
-                    component, chosen, chosen == Kind.REGISTER || chosen == Kind.DOCUMENT ? content : whole, nested);
-        }
+        optional = component.getType() == Optional.class;
+        Class<?> record = component.getDeclaringRecord();
+        advice = new Advice(record, record.getName() + "." + name);
+        merging = given != null ? given : annotated(component, advice);
+        field = new FieldForms(advice, nested, changes).of(component.getGenericType(), merging);
         kind = field.kind();
         this.orElse = orElse(component, orElse);
         boolean hasOwnDefault = orElse != null || annotation(component, OrElse.class) != null;
@@ -88,18 +64,32 @@ final class Component {
         if (kind == Kind.FLAG || canInitialize(declared)) {
             return declared;
         }
-        if (LOGGED.get(accessor.getDeclaringClass()).add("default of " + name)) {
-            LOG.log(
-                    Level.WARNING,
-                    accessor.getDeclaringClass().getName() + "." + name
-                            + " starts empty in a document, and not with the default " + declared
-                            + " of its ClassHistory: only registers, flags and records of registers have a default there");
-        }
+        advice.once(
+                "default",
+                "starts empty in a document, and not with the default " + declared
+                        + " of its ClassHistory: only registers, flags and records of registers have a default there");
         return null;
     }
 
     String name() {
         return name;
+    }
+
+    /** Returns the name under which this component is written. */
+    String storedName() {
+        return history.names().get(0);
+    }
+
+    FieldForm field() {
+        return field;
+    }
+
+    Merging merging() {
+        return merging;
+    }
+
+    boolean isPlainRegister() {
+        return kind == Kind.REGISTER && !optional;
     }
 
     private static <A extends Annotation> @Nullable A annotation(RecordComponent component, Class<A> type) {
@@ -116,72 +106,21 @@ final class Component {
         }
     }
 
-    private static @Nullable Enum<?> annotated(RecordComponent component) {
+    private static Merging annotated(RecordComponent component, Advice advice) {
         MergeAs as = annotation(component, MergeAs.class);
         MergeByKey byKey = annotation(component, MergeByKey.class);
+        MergeById byId = annotation(component, MergeById.class);
+        String id = byId == null ? null : byId.value();
         if (byKey == null) {
-            return as == null ? null : as.value();
+            advice.check(as == null || id == null, "without @MergeAs to be merged by id");
+            return new Merging(null, as == null ? null : as.value(), id);
         }
-        check(component, byKey.value(), as == null, "without @MergeAs");
-        return byKey.value();
-    }
-
-    static Kind singleKindOf(Class<?> type) {
-        return type.isRecord() ? Kind.DOCUMENT : Kind.REGISTER;
-    }
-
-    private FieldForm formOf(RecordComponent component, Kind kind, Type content, @Nullable Policy<?> nested) {
-        ValueForm form = ValueForm.of(content, changes);
-        Class<?> type = form.type();
-        switch (kind) {
-            case SET, MULTI_VALUE, LIST, MOVABLE_LIST -> {
-                Class<?> wanted = kind == Kind.SET || kind == Kind.MULTI_VALUE ? Set.class : List.class;
-                check(component, kind, type == wanted, "a " + wanted.getSimpleName());
-                return new FieldForm(kind, Objects.requireNonNull(form.element()), null, null);
-            }
-            case COUNTER -> check(component, kind, isCountable(type), "an int, a long or a BigInteger");
-            case TEXT, RICH_TEXT -> check(component, kind, type == String.class, "a String");
-            case FLAG -> check(component, kind, type == Boolean.class, "a boolean");
-            case DOCUMENT ->
-                check(
-                        component,
-                        kind,
-                        type.isRecord() && (nested == null || nested.type() == type),
-                        nested == null ? "a record" : nested.type().getName());
-            case REGISTER -> {}
-        }
-        return new FieldForm(kind, form, nested, null);
-    }
-
-    private FieldForm mapOf(RecordComponent component, MapKind kind, Type map, @Nullable Policy<?> nested) {
-        check(component, kind, ValueForm.rawClass(map) == Map.class, "a Map");
-        KeyForm keys = new KeyForm(ValueForm.of(ValueForm.argument(map, 0), changes));
-        check(component, kind, keys.isSupported(), KeyForm.SUPPORTED);
-        Type value = ValueForm.argument(map, 1);
-        Class<?> type = ValueForm.rawClass(value);
-        check(component, kind, type != Optional.class, "a Map whose values are no Optionals");
-        FieldForm values;
-        if (kind != MapKind.VALUES) {
-            check(component, kind, isCountable(type), "a Map whose values are Integers, Longs or BigIntegers");
-            values = formOf(component, Kind.COUNTER, value, null);
-        } else if (type == Map.class) {
-            values = mapOf(component, kind, value, nested);
-        } else {
-            values = formOf(component, type == Set.class ? Kind.SET : singleKindOf(type), value, nested);
-        }
-        return new FieldForm(
-                Kind.DOCUMENT, ValueForm.of(map, changes), null, new MapForm(keys, values, kind == MapKind.QUANTITIES));
-    }
-
-    private static boolean isCountable(Class<?> type) {
-        return type == Integer.class || type == Long.class || type == BigInteger.class;
-    }
-
-    private static void check(RecordComponent component, Enum<?> kind, boolean fits, String wanted) {
-        if (!fits) {
-            throw new IllegalArgumentException(component.getDeclaringRecord().getName() + "." + component.getName()
-                    + " has to be " + wanted + " to be merged as " + kind);
-        }
+        advice.check(
+                as == null,
+                "without @MergeAs to be merged as " + byKey.value() + ": valuesAs sets the kind of the values");
+        Kind[] kinds = byKey.valuesAs();
+        advice.check(kinds.length <= (id == null ? 1 : 0), "declared with either one kind as valuesAs or @MergeById");
+        return new Merging(byKey.value(), kinds.length == 0 ? null : kinds[0], id);
     }
 
     private @Nullable Object orElse(RecordComponent component, @Nullable Object stated) {
@@ -309,8 +248,9 @@ final class Component {
             throw new IllegalArgumentException(
                     Place.all(root, paths, List.of(name)).get(0) + " is null, " + adviceOnNull());
         }
-        if (isUndeclaredCollection && LOGGED.get(accessor.getDeclaringClass()).add(name)) {
-            LOG.log(Level.WARNING, adviceOnKind());
+        if (!isAdvised) {
+            advice.onMerging(field, merging);
+            isAdvised = true;
         }
         if (Objects.deepEquals(before, after)) {
             return;
@@ -339,7 +279,7 @@ final class Component {
     void initialize(Place record, @Nullable Object value, List<Runnable> edits) {
         Object content = content(value);
         if (content != null) {
-            field.initialize(record.at(history.names().get(0)), content, edits);
+            field.initialize(record.at(storedName()), content, edits);
         }
     }
 
@@ -363,12 +303,8 @@ final class Component {
         return optional && value instanceof Optional<?> present ? present.orElse(null) : value;
     }
 
-    private String adviceOnKind() {
-        String merging = accessor.getReturnType() == Map.class
-                ? "@MergeByKey to merge its entries"
-                : "@MergeAs(Kind.LIST) or Kind.MOVABLE_LIST to merge its items";
-        return accessor.getDeclaringClass().getName() + "." + name
-                + " is one register, so of two concurrent changes one is lost: declare " + merging
-                + " (what is stored as a register is then not read), or @MergeAs(Kind.REGISTER) if that is intended";
+    @Override
+    public String toString() {
+        return advice.subject();
     }
 }

@@ -18,6 +18,7 @@ import org.crdt4j.causality.DotMap;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.map.KeyStore;
@@ -112,6 +113,10 @@ public final class Document
      */
     public <R extends Record> R read(Policy<R> policy) {
         return bound(policy).read(this, 1);
+    }
+
+    DeclaredChanges declaredChanges() {
+        return replicaContext().declaredChanges();
     }
 
     /* returns a policy that follows the histories of this replica's codec */
@@ -338,6 +343,12 @@ public final class Document
             });
         }
         return new MapChange<>(added, updated, removed);
+    }
+
+    @InternalApi
+    @Override
+    protected boolean isReported(DotMap<Field, KeyStore<FieldStore>> store, Field field) {
+        return !StoredItems.isRemainder(store, field);
     }
 
     private static Path pathOf(Field field) {

@@ -33,15 +33,21 @@ import org.jspecify.annotations.Nullable;
  * @param form the form of the value; for a set or a list, that of the elements
  * @param given the policy of a nested record, null for that of its annotations
  * @param entries the form of the entries if the field is a nested document that holds a map
+ * @param compound reads and writes the value instead of this form, if it can be in fields of several kinds
  */
 record FieldForm(
         Kind kind,
         ValueForm form,
         @Nullable Policy<?> given,
-        @Nullable MapForm entries) {
+        @Nullable MapForm entries,
+        @Nullable CompoundForm compound) {
 
     /** The content of a register whose component is null or empty, if an absent field would be read as another value. */
     static final Object NULL = Optional.empty();
+
+    FieldForm(Kind kind, ValueForm form, @Nullable Policy<?> given, @Nullable MapForm entries) {
+        this(kind, form, given, entries, null);
+    }
 
     Policy<?> nested() {
         return (given != null ? given : Policy.of(form.type().asSubclass(Record.class))).under(form.changes());
@@ -53,24 +59,36 @@ record FieldForm(
      * @return the value, which may be {@link Refused}; empty if it is absent, or has a constant or a class that this version does not have
      */
     Optional<Object> read(List<Document> documents, List<String> names, int depth) {
+        return compound != null
+                ? compound.read(any -> liveIn(documents, names, any), names.get(0), depth)
+                : valueOfAll(liveIn(documents, names, kind), names.get(0), depth);
+    }
+
+    private static List<Object> liveIn(List<Document> documents, List<String> names, Kind kind) {
         List<Object> fields = new ArrayList<>(1);
         for (Document document : documents) {
             for (String name : names) {
                 document.field(new Field(name, kind)).ifPresent(fields::add);
             }
         }
-        return valueOfAll(fields, names.get(0), depth);
+        return fields;
     }
 
     /** Like {@link #read(List, List, int)}, for the fields at some places. */
     Optional<Object> read(List<Place> places) {
-        List<Object> fields = new ArrayList<>(1);
-        places.forEach(place -> place.live(kind).ifPresent(fields::add));
-        return valueOfAll(
-                fields, places.get(0).toString(), places.get(0).names().size());
+        String name = places.get(0).toString();
+        int depth = places.get(0).names().size();
+        return compound != null
+                ? compound.read(any -> Place.liveAt(places, any), name, depth)
+                : valueOfAll(Place.liveAt(places, kind), name, depth);
     }
 
-    private Optional<Object> valueOfAll(List<Object> fields, String name, int depth) {
+    boolean isAt(List<Place> places) {
+        return places.stream().anyMatch(place -> place.has(kind));
+    }
+
+    /** Returns the value of some live fields of this kind. */
+    Optional<Object> valueOfAll(List<Object> fields, String name, int depth) {
         if (fields.isEmpty()) {
             return Optional.empty();
         }
@@ -109,7 +127,11 @@ record FieldForm(
 
     /** Like {@link #compare(Place, Object, Object, List)}, for a value that can be in several places; the first has its first name. */
     void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
-        if (places.size() == 1) {
+        if (compound != null) {
+            if (!Objects.deepEquals(before, after)) {
+                compound.compare(places, before, after, edits);
+            }
+        } else if (places.size() == 1) {
             compare(places.get(0), before, after, edits);
         } else if (!Objects.deepEquals(before, after)) {
             new SplitField(this).compare(places, before, after, edits);
@@ -170,6 +192,7 @@ record FieldForm(
         } else {
             stored = form.stored(after);
         }
+        place.document().admit(stored);
         return () -> place.assign(stored);
     }
 
@@ -182,6 +205,7 @@ record FieldForm(
             return () -> place.removeOnly(Kind.MULTI_VALUE);
         }
         Object stored = form.stored(after.iterator().next());
+        place.document().admit(stored);
         return () -> place.assignMultiValue(stored);
     }
 
@@ -189,6 +213,7 @@ record FieldForm(
         for (Object element : after) {
             Object stored = form.stored(element);
             if (!before.contains(element)) {
+                place.document().admit(stored);
                 edits.add(() -> place.add(stored));
             }
         }

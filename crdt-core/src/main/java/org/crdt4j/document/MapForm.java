@@ -25,7 +25,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
         Set<Object> present = new TreeSet<>();
         for (Document document : documents) {
             for (Field field : document.keys()) {
-                if (field.kind() == values.kind()) {
+                if (field.kind() == values.kind() || values.compound() != null) {
                     keys.keyOf(field.name(), where).ifPresent(present::add);
                 }
             }

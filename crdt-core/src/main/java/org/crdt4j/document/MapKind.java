@@ -3,7 +3,7 @@ package org.crdt4j.document;
 
 /** How the values of a map that {@linkplain MergeByKey merges by key} are joined. */
 public enum MapKind {
-    /** Records, sets and maps merge as they do in a record. Any other value is a register: of concurrent puts, the newest wins. */
+    /** Records, sets and maps merge as they do in a record. Any other value is a register, in which the newest put wins, unless {@link MergeByKey#valuesAs} or {@link MergeById} declares its kind. */
     VALUES,
     /** {@code Integer}, {@code Long} or {@code BigInteger} counters: concurrent changes all count, and a removal cancels what its author saw. */
     COUNTERS,

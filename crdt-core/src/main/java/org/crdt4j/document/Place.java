@@ -100,6 +100,13 @@ public final class Place {
         return document.<Object, Object>readAt(names, kind, live -> live);
     }
 
+    /** Returns the live objects of the fields of one kind that exist at some places. */
+    static List<Object> liveAt(List<Place> places, Kind kind) {
+        List<Object> fields = new ArrayList<>(1);
+        places.forEach(place -> place.live(kind).ifPresent(fields::add));
+        return fields;
+    }
+
     boolean has(Kind kind) {
         return live(kind).isPresent();
     }
@@ -236,6 +243,18 @@ public final class Place {
      */
     public List<Passage> passages() {
         return document.readAt(names, Kind.RICH_TEXT, RichText::value).orElse(List.of());
+    }
+
+    /**
+     * Returns the list of records that {@linkplain MergeById merges by id}, to read and change single items.
+     *
+     * @param <I> the record of the items
+     * @param type its class
+     * @param id the name of its component that is the id, as in the annotation
+     * @throws IllegalArgumentException if the record cannot be used, or has no such id
+     */
+    public <I extends Record> RecordList<I> records(Class<I> type, String id) {
+        return new RecordList<>(this, Policy.of(type), Objects.requireNonNull(id, "id"));
     }
 
     /** Assigns a value to the register; among concurrent assignments the newest wins. */

@@ -7,10 +7,12 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -65,6 +67,10 @@ final class PlainEdits {
         if (kinds.size() > 1) {
             throw refusal(place, "exists as " + kinds + "; remove one of them by path");
         }
+        if (after instanceof List<?> items && new StoredItems(place).isList()) {
+            itemsById(place, before instanceof List<?> old ? old : List.of(), items);
+            return;
+        }
         Kind kind = kinds.isEmpty() ? kindFor(after) : kinds.iterator().next();
         if (kinds.isEmpty() && kind != Kind.REGISTER) {
             edits.add(() -> place.touch(kind));
@@ -96,6 +102,29 @@ final class PlainEdits {
             case RICH_TEXT -> form.compare(place, textOf(before), as(String.class, place, kind, after), edits);
             case SET, LIST, MOVABLE_LIST -> elements(place, form, before, as(List.class, place, kind, after));
         }
+    }
+
+    /* Only the record says which kinds and classes the fields of a new item have, so items can be edited, moved and removed, but not added. */
+    private void itemsById(Place place, List<?> before, List<?> after) {
+        StoredItems stored = new StoredItems(place);
+        PlainIds ids = PlainIds.of(stored);
+        Map<String, Map<?, ?>> read = new LinkedHashMap<>();
+        before.forEach(item -> ids.nameOf(item).ifPresent(name -> read.put(name, (Map<?, ?>) item)));
+        Map<String, Map<?, ?>> wanted = new LinkedHashMap<>();
+        for (Object item : after) {
+            Optional<String> name = ids.nameOf(item);
+            if (name.isEmpty() && before.stream().noneMatch(old -> ids.areSame(old, item))) {
+                throw refusal(place, "merges by id and has no item like " + item + "; add an item through its record");
+            }
+            if (name.isPresent() && wanted.put(name.get(), (Map<?, ?>) item) != null) {
+                throw refusal(place, "has two items with the id " + name.get());
+            }
+        }
+        stored.compare(
+                read,
+                wanted,
+                (name, old, now, found) -> fields(place.at(name), old != null ? old : ids.itemOf(name), now),
+                edits);
     }
 
     private static Kind kindFor(Object value) {

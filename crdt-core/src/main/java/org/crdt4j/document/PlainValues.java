@@ -62,7 +62,10 @@ public final class PlainValues {
             return of(optional.orElse(null), depth + 1);
         }
         if (value instanceof Map<?, ?> map) {
-            return entries(map, depth + 1);
+            Map<String, Map<?, ?>> items = StoredItems.itemsIn(map);
+            return items == null
+                    ? entries(map, depth + 1)
+                    : of(items.values().stream().map(StoredItems::fieldsOf).toList(), depth);
         }
         if (value instanceof Collection<?> elements) {
             List<@Nullable Object> list = new ArrayList<>(elements.size());

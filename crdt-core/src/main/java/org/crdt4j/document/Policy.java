@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code DOCUMENT}: a record, or an {@code Optional} of one; a record may contain itself through an {@code Optional}.
  * </ul>
  *
- * <p>A {@code Map} is merged by key if {@link #byKey} or {@link MergeByKey} says so.
+ * <p>A {@code Map} is merged by key if {@link #byKey} or {@link MergeByKey} says so, and a {@code List} of records is merged by id if
+ * {@link #byId} or {@link MergeById} does.
  *
  * <p>The field of a component may be absent, for instance because a new version of the record has added the component. Then the component
  * is empty if it is an {@code Optional}, a set, a list, a map or a text, 0 if it is a counter, off if it is a flag, and a record with its
@@ -68,8 +69,7 @@ public final class Policy<R extends Record> {
     };
 
     private final Class<R> type;
-    /* a Kind or a MapKind */
-    private final Map<String, Enum<?>> kinds;
+    private final Map<String, Merging> kinds;
     private final Map<String, Object> defaults;
     private final Map<String, Policy<?>> nested;
     private final Constructor<R> constructor;
@@ -83,7 +83,7 @@ public final class Policy<R extends Record> {
 
     private Policy(
             Class<R> type,
-            Map<String, Enum<?>> kinds,
+            Map<String, Merging> kinds,
             Map<String, Object> defaults,
             Map<String, Policy<?>> nested,
             DeclaredChanges changes) {
@@ -149,7 +149,7 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if its class does not fit the kind
      */
     public Policy<R> field(String component, Kind kind) {
-        return new Policy<>(type, with(kinds, component, kind), defaults, nested, changes);
+        return declaring(component, new Merging(null, Objects.requireNonNull(kind, "kind"), null));
     }
 
     /**
@@ -158,7 +158,21 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if it is no map of such keys and values
      */
     public Policy<R> byKey(String component, MapKind kind) {
-        return new Policy<>(type, with(kinds, component, kind), defaults, nested, changes);
+        return declaring(component, new Merging(Objects.requireNonNull(kind, "kind"), null, null));
+    }
+
+    /**
+     * Returns this policy with a component that is a list of records {@linkplain MergeById merged by id}, or a map of such lists.
+     *
+     * @param id the name of the items' component that is their id
+     * @throws IllegalArgumentException if there is no such component, or if it is no list of records
+     */
+    public Policy<R> byId(String component, String id) {
+        return declaring(component, new Merging(null, null, Objects.requireNonNull(id, "id")));
+    }
+
+    private Policy<R> declaring(String component, Merging merging) {
+        return new Policy<>(type, with(kinds, component, merging), defaults, nested, changes);
     }
 
     /**
@@ -173,7 +187,7 @@ public final class Policy<R extends Record> {
     }
 
     /**
-     * Returns this policy with a policy for a component that is a nested document, or a map of them.
+     * Returns this policy with a policy for a component that is a nested document, or a map or a list of them.
      *
      * @param component the name of the component
      * @param policy maps the components of the nested record to fields
@@ -187,6 +201,10 @@ public final class Policy<R extends Record> {
         Map<String, V> changed = new HashMap<>(map);
         changed.put(Objects.requireNonNull(key, "component"), Objects.requireNonNull(value, "value"));
         return Map.copyOf(changed);
+    }
+
+    List<Component> components() {
+        return components;
     }
 
     Class<R> type() {
@@ -300,7 +318,7 @@ public final class Policy<R extends Record> {
         Object value = standIn instanceof Optional<?> optional ? optional.orElse(null) : standIn;
         if (value != null && !(value instanceof Set) && !Component.isEmpty(value)) {
             Class<?> held = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
-            new FieldForm(Component.singleKindOf(held), ValueForm.of(held, changes), null, null)
+            new FieldForm(FieldForms.singleKindOf(held), ValueForm.of(held, changes), null, null)
                     .initialize(place, value, edits);
         }
     }

@@ -6,7 +6,8 @@
  *
  * <p>Access single fields by path ({@link org.crdt4j.document.Place}), or all fields as a Java record. Its components can have annotations:
  * {@link org.crdt4j.document.MergeAs} sets how a component is joined, {@link org.crdt4j.document.OrElse} its value while the field is
- * absent.
+ * absent. {@link org.crdt4j.document.MergeByKey} merges a map key by key, and {@link org.crdt4j.document.MergeById} a list of records item
+ * by item.
  */
 @NullMarked
 package org.crdt4j.document;

@@ -293,8 +293,17 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     @Override
     public final @Nullable R change(DotMap<K, KeyStore<S>> before, DotMap<K, KeyStore<S>> after) {
         MapChange.Collector<K, Optional<C>> changes = new MapChange.Collector<>();
-        before.forEachDifference(after, (key, old, now) -> compare(key, old, now, changes));
+        before.forEachDifference(
+                after,
+                (key, old, now) -> compare(
+                        key, isReported(before, key) ? old : null, isReported(after, key) ? now : null, changes));
         return reportOrNull(changes.change());
+    }
+
+    /** Returns whether the reports of a nested object treat a key as present if its store has it. By default they do. */
+    @InternalApi
+    protected boolean isReported(DotMap<K, KeyStore<S>> store, K key) {
+        return true;
     }
 
     @Override

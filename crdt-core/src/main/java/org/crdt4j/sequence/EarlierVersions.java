@@ -77,7 +77,8 @@ public final class EarlierVersions {
         for (int item = 0; item < indexes.length; item++, place++) {
             E value = earlier.get(item);
             if (indexes[item] < 0) {
-                list.add(place, value);
+                String key = earlier.items().key(item);
+                list.insert(place, key.equals(value) ? key : null, value); // the item of a KeyOrder keeps its key
                 continue;
             }
             int index = list.indexOfKey(before.key(indexes[item]));

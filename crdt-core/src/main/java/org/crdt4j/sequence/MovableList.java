@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Item<E>>>, ListChange<E>>
         implements EditableList<E> {
 
-    /* The key of an item is the event that added it. A write replaces all writes that its author has seen, and contains their merged
+    /* The key of an item is the event that added it, except in a KeyOrder. A write replaces all writes that its author has seen, and contains their merged
      * result. */
 
     private static final CausalType<MovableList<Object>, DotMap<String, DotFun<Item<Object>>>, ListChange<Object>>
@@ -138,11 +138,16 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
     }
 
     private Causal<DotMap<String, DotFun<Item<E>>>> insert(int index, E value) {
+        return insert(index, null, value);
+    }
+
+    /** Adds an item under a key that the list does not have; without one, its event is the key. */
+    Causal<DotMap<String, DotFun<Item<E>>>> insert(int index, @Nullable String key, E value) {
         HybridTimestamp time = replicaContext().nextTimestamp(HybridTimestamp.ZERO);
         long previous = previousEvent();
         Dot event = replicaContext().nextDot();
         Stamped<Position> place = new Stamped<>(time, placeAt(index, event, previous));
-        return write(event.toString(), event, new Item<>(new Stamped<>(time, value), place));
+        return write(key == null ? event.toString() : key, event, new Item<>(new Stamped<>(time, value), place));
     }
 
     private long previousEvent() {

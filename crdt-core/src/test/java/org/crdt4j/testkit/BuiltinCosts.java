@@ -31,8 +31,10 @@ import org.crdt4j.document.Document;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MapKind;
 import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.document.Place;
+import org.crdt4j.document.RecordList;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.flag.GrowOnlyFlag;
@@ -303,6 +305,37 @@ final class BuiltinCosts {
                 .change("text", (it, n) -> it.update(Written.class, old -> new Written(typed(old.text(), n))));
         wholeRecord((document, n) -> document.at("text").updateRichText(text -> text.append("word ")))
                 .change("rich text", (it, n) -> it.update(Formatted.class, old -> new Formatted(typed(old.text(), n))));
+        listsById();
+    }
+
+    record Task(int id, String title, boolean done) {}
+
+    record Plan(@MergeById("id") List<Task> tasks) {}
+
+    private void listsById() {
+        ObjIntConsumer<Document> add = (document, n) -> tasks(document).add(new Task(n, "task", false));
+        listed(Document.type().name(), record(add))
+                .change("edit by id", (it, n) -> it.update(all -> tasks(all).update(n, old -> ticked(n))))
+                .change("add by id", (it, n) -> it.update(all -> tasks(all).add(ticked(-1 - n))))
+                .change("move by id", (it, n) -> it.update(all -> tasks(all).moveToEnd(n)))
+                .change("remove by id", (it, n) -> it.update(all -> tasks(all).remove(n)))
+                .query("find by id", it -> it.read(all -> tasks(all).find(1)));
+        wholeRecord(add).change("list by id", (it, n) -> it.update(Plan.class, old -> tickedAndMoved(old, n)));
+    }
+
+    private static RecordList<Task> tasks(Document document) {
+        return document.at("tasks").records(Task.class, "id");
+    }
+
+    private static Task ticked(int id) {
+        return new Task(id, "task", true);
+    }
+
+    private static Plan tickedAndMoved(Plan plan, int id) {
+        List<Task> tasks = new ArrayList<>(plan.tasks());
+        tasks.removeIf(task -> task.id() == id);
+        tasks.add(ticked(id));
+        return new Plan(tasks);
     }
 
     private static CostLaws<ReplicatedDocument> record(ObjIntConsumer<Document> add) {

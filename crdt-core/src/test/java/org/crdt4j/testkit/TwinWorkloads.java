@@ -21,6 +21,7 @@ import org.crdt4j.document.MapKind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.document.OrElse;
+import org.crdt4j.document.RecordList;
 import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpCounterMap;
@@ -65,6 +66,7 @@ final class TwinWorkloads {
         all.put("items of a movable list", Moving::new);
         all.put("nested", changing(TwinWorkloads::nested));
         all.put("record", changing(TwinWorkloads::record));
+        all.put("list by id", changing(TwinWorkloads::listById));
         all.put("operations", changing(TwinWorkloads::operations));
         return all;
     }
@@ -294,6 +296,29 @@ final class TwinWorkloads {
             cart.merge("item " + random.nextInt(4), 2, Integer::sum);
             cart.remove("item " + random.nextInt(8));
             return new Card(word(random), card.hits() + 1, tags, String.join(" ", words), steps, cart);
+        });
+    }
+
+    record Task(
+            int id,
+            @MergeAs(Kind.TEXT) String title,
+            @MergeAs(Kind.COUNTER) long hits) {}
+
+    private static void listById(ReplicaObjects objects, RandomGenerator random) {
+        int id = random.nextInt(8);
+        int choice = random.nextInt(3);
+        String word = word(random);
+        objects.document("plan").update(plan -> {
+            RecordList<Task> tasks = plan.at("tasks").records(Task.class, "id");
+            if (tasks.find(id).isEmpty()) {
+                tasks.add(new Task(id, word, 1));
+            } else if (choice == 0) {
+                tasks.remove(id);
+            } else if (choice == 1) {
+                tasks.moveToEnd(id);
+            } else {
+                tasks.update(id, task -> new Task(id, task.title() + word, task.hits() + 1));
+            }
         });
     }
 

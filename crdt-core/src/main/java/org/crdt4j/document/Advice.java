@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.lang.System.Logger.Level;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Tells the developer what is wrong with the declaration of a component: by an exception if it cannot be used, and once in the log if it
+ * cannot merge as it seems to.
+ *
+ * @param owner the class whose unloading frees the notes of what has been logged
+ * @param subject names the component
+ */
+record Advice(Class<?> owner, String subject) {
+
+    private static final System.Logger LOG = System.getLogger(Policy.class.getName());
+
+    private static final ClassValue<Set<List<String>>> LOGGED = new ClassValue<>() {
+        @Override
+        protected Set<List<String>> computeValue(Class<?> type) {
+            return ConcurrentHashMap.newKeySet();
+        }
+    };
+
+    private static final String ONE_REGISTER = "is one register, so of two concurrent changes one is lost: ";
+
+    /** Refuses a declaration that does not fit. */
+    void check(boolean fits, String wanted) {
+        if (!fits) {
+            throw refusal(wanted);
+        }
+    }
+
+    IllegalArgumentException refusal(String wanted) {
+        return new IllegalArgumentException(subject + " has to be " + wanted);
+    }
+
+    /** Logs the rest of a sentence about the component, unless the topic has been logged for it. */
+    void once(String topic, String predicate) {
+        if (LOGGED.get(owner).add(List.of(subject, topic))) {
+            LOG.log(Level.WARNING, subject + " " + predicate);
+        }
+    }
+
+    /** Logs the collection or annotation in the component that does not merge, if there is one. */
+    void onMerging(FieldForm field, Merging merging) {
+        FieldForm values = field;
+        while (values.entries() != null) {
+            values = values.entries().values();
+        }
+        ValueForm form = values.form();
+        boolean isUndeclared = merging.kind() == null && isCollection(form);
+        Optional<String> problem = switch (values.kind()) {
+            case REGISTER ->
+                isUndeclared ? Optional.of(field.entries() == null ? onRegister(form) : onValues()) : Optional.empty();
+            case LIST, MOVABLE_LIST ->
+                isCollection(form)
+                        ? Optional.of(
+                                "has items that are collections, and each of them merges as one value: to merge their"
+                                        + " content, put each into a record with an id, and declare @MergeById")
+                        : onElements(form);
+            case SET, MULTI_VALUE -> onElements(form);
+            default -> Optional.empty();
+        };
+        problem.ifPresent(predicate -> once("merging", predicate));
+    }
+
+    private static boolean isCollection(ValueForm form) {
+        return Collection.class.isAssignableFrom(form.type()) || Map.class.isAssignableFrom(form.type());
+    }
+
+    private static String onRegister(ValueForm form) {
+        ValueForm element = form.element();
+        String remedy;
+        if (Map.class.isAssignableFrom(form.type())) {
+            remedy = "a Map with @MergeByKey to merge its entries";
+        } else if (Set.class.isAssignableFrom(form.type())) {
+            remedy = "a Set to merge its elements";
+        } else if (element != null && element.type().isRecord()) {
+            return ONE_REGISTER
+                    + "declare a List with @MergeById to merge its items field by field, with @MergeAs(Kind.LIST) or"
+                    + " Kind.MOVABLE_LIST to merge whole items (what is stored as a register is then not read), or"
+                    + " @MergeAs(Kind.REGISTER) if that is intended";
+        } else {
+            remedy = "a List with @MergeAs(Kind.LIST) or Kind.MOVABLE_LIST to merge its items";
+        }
+        return ONE_REGISTER + "declare " + remedy
+                + " (what is stored as a register is then not read), or @MergeAs(Kind.REGISTER) if that is intended";
+    }
+
+    private static String onValues() {
+        return "has a register for each key, so of two concurrent changes of one collection one is lost: declare Lists with"
+                + " @MergeByKey(valuesAs = Kind.LIST) or with @MergeById to merge their items, or valuesAs = Kind.REGISTER if that"
+                + " is intended";
+    }
+
+    private static Optional<String> onElements(ValueForm element) {
+        return mergingPartOf(element.type(), new HashSet<>())
+                .map(part -> "stores each element as one value, so " + part
+                        + " does not merge there: declare a List with @MergeById to merge its items field by field, or declare"
+                        + " that part with @MergeAs(Kind.REGISTER) if that is intended");
+    }
+
+    /* returns a component of a record, at any depth, that is a collection or has a declared kind */
+    private static Optional<String> mergingPartOf(Class<?> type, Set<Class<?>> visited) {
+        if (!type.isRecord() || !visited.add(type)) {
+            return Optional.empty();
+        }
+        for (Component component : componentsOf(type)) {
+            FieldForm field = component.field();
+            Optional<String> part;
+            if (field.kind() == Kind.REGISTER) {
+                boolean isUndeclared = component.merging().kind() == null && isCollection(field.form());
+                part = isUndeclared ? Optional.of(component.toString()) : Optional.empty();
+            } else if (field.kind() == Kind.DOCUMENT && field.form().type().isRecord()) {
+                part = mergingPartOf(field.form().type(), visited);
+            } else {
+                part = Optional.of(component.toString());
+            }
+            if (part.isPresent()) {
+                return part;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<Component> componentsOf(Class<?> record) {
+        try {
+            return Policy.of(record.asSubclass(Record.class)).components();
+        } catch (IllegalArgumentException unusable) { // a record that is only a value need not be usable as a document
+            return List.of();
+        }
+    }
+}

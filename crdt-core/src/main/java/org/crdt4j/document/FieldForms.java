@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.lang.reflect.Type;
+import java.math.BigInteger;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.crdt4j.crdt.DeclaredChanges;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the form of a component's field, and checks that the component's class fits what is declared.
+ *
+ * @param advice names the component
+ * @param nested the policy of the records in it, null for that of their annotations
+ * @param changes what the codec declares about the classes of the application
+ */
+record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges changes) {
+
+    private static final Set<Kind> KINDS_OF_VALUES =
+            EnumSet.of(Kind.REGISTER, Kind.LIST, Kind.TEXT, Kind.MOVABLE_LIST, Kind.RICH_TEXT);
+
+    /** Returns the form of a component with a type. */
+    FieldForm of(Type whole, Merging merging) {
+        Class<?> type = ValueForm.rawClass(whole);
+        if (merging.byKey() != null || (merging.id() != null && type == Map.class)) {
+            return mapOf(Objects.requireNonNullElse(merging.byKey(), MapKind.VALUES), whole, merging);
+        }
+        if (merging.id() != null) {
+            return byId(whole, merging.id());
+        }
+        Type content = type == Optional.class ? ValueForm.argument(whole, 0) : whole;
+        Kind kind = Objects.requireNonNullElse(
+                merging.kind(), type == Set.class ? Kind.SET : singleKindOf(ValueForm.rawClass(content)));
+        return formOf(kind, kind == Kind.REGISTER || kind == Kind.DOCUMENT ? content : whole);
+    }
+
+    static Kind singleKindOf(Class<?> type) {
+        return type.isRecord() ? Kind.DOCUMENT : Kind.REGISTER;
+    }
+
+    private FieldForm formOf(Kind kind, Type content) {
+        ValueForm form = ValueForm.of(content, changes);
+        Class<?> type = form.type();
+        switch (kind) {
+            case SET, MULTI_VALUE, LIST, MOVABLE_LIST -> {
+                Class<?> wanted = kind == Kind.SET || kind == Kind.MULTI_VALUE ? Set.class : List.class;
+                check(kind, type == wanted, "a " + wanted.getSimpleName());
+                return new FieldForm(kind, Objects.requireNonNull(form.element()), null, null);
+            }
+            case COUNTER -> check(kind, isCountable(type), "an int, a long or a BigInteger");
+            case TEXT, RICH_TEXT -> check(kind, type == String.class, "a String");
+            case FLAG -> check(kind, type == Boolean.class, "a boolean");
+            case DOCUMENT ->
+                check(
+                        kind,
+                        type.isRecord() && (nested == null || nested.type() == type),
+                        nested == null ? "a record" : nested.type().getName());
+            case REGISTER -> {}
+        }
+        return new FieldForm(kind, form, nested, null);
+    }
+
+    private FieldForm byId(Type list, String id) {
+        Type item = ValueForm.argument(list, 0);
+        advice.check(
+                ValueForm.rawClass(list) == List.class
+                        && ValueForm.rawClass(item).isRecord(),
+                "a List of records to be merged by id");
+        ValueForm form = ValueForm.of(list, changes);
+        return new FieldForm(Kind.DOCUMENT, form, null, null, new ListForm(formOf(Kind.DOCUMENT, item), id, advice));
+    }
+
+    private FieldForm mapOf(MapKind kind, Type map, Merging merging) {
+        check(kind, ValueForm.rawClass(map) == Map.class, "a Map");
+        KeyForm keys = new KeyForm(ValueForm.of(ValueForm.argument(map, 0), changes));
+        check(kind, keys.isSupported(), KeyForm.SUPPORTED);
+        Type value = ValueForm.argument(map, 1);
+        Class<?> type = ValueForm.rawClass(value);
+        check(kind, type != Optional.class, "a Map whose values are no Optionals");
+        FieldForm values;
+        if (kind != MapKind.VALUES) {
+            check(kind, merging.kind() == null && merging.id() == null, "without valuesAs and @MergeById");
+            check(kind, isCountable(type), "a Map whose values are Integers, Longs or BigIntegers");
+            values = formOf(Kind.COUNTER, value);
+        } else {
+            values = type == Map.class ? mapOf(kind, value, merging) : valueOfMap(value, merging);
+        }
+        return new FieldForm(
+                Kind.DOCUMENT, ValueForm.of(map, changes), null, new MapForm(keys, values, kind == MapKind.QUANTITIES));
+    }
+
+    private FieldForm valueOfMap(Type value, Merging merging) {
+        Kind kind = merging.kind();
+        if (kind == null) {
+            return of(value, new Merging(null, null, merging.id()));
+        }
+        advice.check(KINDS_OF_VALUES.contains(kind), "declared with one of " + KINDS_OF_VALUES + " as valuesAs");
+        FieldForm register = formOf(Kind.REGISTER, value);
+        if (kind == Kind.REGISTER) {
+            return register;
+        }
+        FieldForm declared = formOf(kind, value);
+        return new FieldForm(kind, declared.form(), null, null, new MapValueForm(declared, register, advice));
+    }
+
+    private static boolean isCountable(Class<?> type) {
+        return type == Integer.class || type == Long.class || type == BigInteger.class;
+    }
+
+    private void check(Enum<?> kind, boolean fits, String wanted) {
+        advice.check(fits, wanted + " to be merged as " + kind);
+    }
+}

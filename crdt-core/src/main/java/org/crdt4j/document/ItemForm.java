@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes one item of a list that {@linkplain MergeById merges by id}. The name of an item is the text of its id.
+ *
+ * @param record the form of the item's record
+ * @param id the component that is the id
+ * @param names converts ids to names
+ */
+record ItemForm(FieldForm record, Component id, KeyForm names) {
+
+    /** Creates a form, and refuses an id that the record lacks or that cannot be one. */
+    static ItemForm of(FieldForm record, String id, Advice advice) {
+        for (Component component : record.nested().components()) {
+            if (component.name().equals(id) && component.isPlainRegister()) {
+                KeyForm names = new KeyForm(component.field().form());
+                if (names.isSupported() && !names.form().type().isEnum()) { // a constant can have several names
+                    return new ItemForm(record, component, names);
+                }
+            }
+        }
+        throw advice.refusal(
+                "a List of records that have a component '" + id
+                        + "' to be merged by id, which is a string, an integer, a UUID or a LocalDate and has no other kind than REGISTER");
+    }
+
+    /** Returns the name of an item. */
+    String nameOf(@Nullable Object item) {
+        Object key = item == null ? null : id.get(item);
+        if (key == null) {
+            throw new IllegalArgumentException(
+                    "a list that merges by id cannot hold a null, or an item whose id " + id + " is null");
+        }
+        return names.nameOf(key);
+    }
+
+    /** Returns the items of a list that is to be written, by name and in their order. Refuses two items with one id. */
+    Map<String, Object> byUniqueName(Place list, List<?> items) {
+        Map<String, Object> named = new LinkedHashMap<>();
+        for (Object item : items) {
+            if (named.put(nameOf(item), item) != null) {
+                throw new IllegalArgumentException(list + " has two items with the id " + id.get(item));
+            }
+        }
+        return named;
+    }
+
+    /** Returns the items of a list that was read, which may be absent or {@link Refused}, by name and in their order. */
+    Map<String, Object> byName(@Nullable Object read) {
+        Map<String, Object> named = new LinkedHashMap<>();
+        if (read instanceof List<?> items) {
+            items.stream()
+                    .filter(item -> id.get(item) != null) // a list of whole values can have such items
+                    .forEach(item -> named.putIfAbsent(nameOf(item), item));
+        } else if (Refused.contentOf(read) instanceof Map<?, ?> items) {
+            items.forEach((name, item) -> named.put((String) name, item));
+        }
+        return named;
+    }
+
+    /** Returns an item or a list that was read, unless a record's constructor has refused it. */
+    static Object accepted(Object read) {
+        if (read instanceof Refused refused) {
+            throw refused.reason();
+        }
+        return read;
+    }
+
+    /** Returns the item that a document holds, which may be {@link Refused}; empty if it is only the remainder of a removed one. */
+    Optional<Object> read(Document fields, String name, int depth) {
+        if (!StoredItems.isItem(fields)) {
+            return Optional.empty();
+        }
+        Object item = record.nested().readOrRefusal(List.of(fields), depth + 1);
+        if (!(item instanceof Refused) && (id.get(item) == null || !nameOf(item).equals(name))) {
+            throw new IncompatibleTypeException("the item " + name + " of a list has " + id.get(item) + " as " + id
+                    + ": the id of a list cannot change, and a new name of it has to be declared in a ClassHistory");
+        }
+        return Optional.of(item);
+    }
+
+    /** Like {@link #read(Document, String, int)}, for the item with a name in a list. */
+    Optional<Object> read(Place list, String name) {
+        Place place = list.at(name);
+        return place.live(Kind.DOCUMENT)
+                .flatMap(fields -> read((Document) fields, name, place.names().size()));
+    }
+
+    /**
+     * Adds the edits that change the fields of an item.
+     *
+     * @param before the item as it was read, null for a new one
+     */
+    void compare(StoredItems stored, String name, @Nullable Object before, Object after, List<Runnable> edits) {
+        Place place = stored.list().at(name);
+        if (before != null) {
+            record.compare(place, before, after, edits);
+        } else if (!stored.has(name)) {
+            add(place, after, edits);
+        } else if (!read(stored.list(), name).equals(Optional.of(after))) {
+            record.compare(
+                    place, null, after, edits); // the id has arrived since, so this merges like a concurrent addition
+        }
+    }
+
+    private void add(Place place, Object item, List<Runnable> edits) {
+        Place added = place.at(StoredItems.ADDED.name());
+        List<Runnable> fields = editsOfNew(place, item);
+        if (place.has(Kind.DOCUMENT)) {
+            /* The remainder of a removed item is no part of the new one. The edits depend on what is stored, so they are found again. */
+            edits.add(() -> {
+                place.removeOnly(Kind.DOCUMENT);
+                editsOfNew(place, item).forEach(Runnable::run);
+            });
+        } else {
+            edits.addAll(fields);
+        }
+        edits.add(() -> added.assign(id.storedName()));
+    }
+
+    private List<Runnable> editsOfNew(Place place, Object item) {
+        List<Runnable> edits = new ArrayList<>();
+        record.compare(place, null, item, edits);
+        return edits;
+    }
+}

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A list of records that {@linkplain MergeById merges by id}. {@link StoredItems} describes its fields.
+ *
+ * <p>A document may hold the list as whole values, from the time before it got the annotation. It is then read and written that way until
+ * it is {@linkplain #convert converted}: if every write converted it, two replicas would double the content of the items and bring back
+ * removed ones. If a document holds both forms, the whole values with other ids follow the items, and the next change takes them over.
+ *
+ * @param item the form of an item
+ * @param id the name of the item's component that is the id
+ * @param advice names the list in refusals and in the log
+ */
+record ListForm(FieldForm item, String id, Advice advice) implements CompoundForm {
+
+    private static final List<Kind> FORMER_KINDS = List.of(Kind.MOVABLE_LIST, Kind.LIST, Kind.REGISTER);
+
+    /** Looks up the id on each use, since the item's record may be the one that is being mapped when this form is created. */
+    ItemForm items() {
+        return ItemForm.of(item, id, advice);
+    }
+
+    private FieldForm formerForm(Kind kind) {
+        ValueForm value = item.form();
+        ValueForm list = new ValueForm(List.class, value, List.of(), null, value.changes());
+        return new FieldForm(kind, kind == Kind.REGISTER ? list : value, null, null);
+    }
+
+    /** Returns the kind in which the list is stored as whole values, if it is. */
+    static Optional<Kind> formerKindAt(List<Place> places) {
+        return FORMER_KINDS.stream()
+                .filter(kind -> places.stream().anyMatch(place -> place.has(kind)))
+                .findFirst();
+    }
+
+    @Override
+    public Optional<Object> read(Function<Kind, List<Object>> fields, String name, int depth) {
+        ItemForm form = items();
+        List<Object> lists = fields.apply(Kind.DOCUMENT);
+        Optional<List<?>> values = wholeValues(fields, name, depth);
+        if (lists.isEmpty()) {
+            return values.map(Object.class::cast);
+        }
+        Map<String, Object> items = itemsOf(form, lists, depth);
+        values.ifPresent(all -> all.forEach(value -> items.putIfAbsent(form.nameOf(value), value)));
+        Refused refused = Refused.ifAny(items.values(), items);
+        return Optional.of(refused != null ? refused : List.copyOf(items.values()));
+    }
+
+    private Map<String, Object> itemsOf(ItemForm form, List<Object> lists, int depth) {
+        Map<String, Object> items = new LinkedHashMap<>();
+        for (Object live : lists) {
+            Document list = (Document) live;
+            if (list.field(StoredItems.ORDER).isEmpty()) {
+                advice.once(
+                        "no list",
+                        "does not show what a document holds under its name, such as the entries of a map: give a component"
+                                + " another name when its class changes");
+            }
+            for (String name : StoredItems.namesIn(list)) {
+                list.field(new Field(name, Kind.DOCUMENT))
+                        .flatMap(fields -> form.read((Document) fields, name, depth + 1))
+                        .ifPresent(record -> items.putIfAbsent(name, record));
+            }
+        }
+        return items;
+    }
+
+    private Optional<List<?>> wholeValues(Function<Kind, List<Object>> fields, String name, int depth) {
+        for (Kind kind : FORMER_KINDS) {
+            List<Object> stored = fields.apply(kind);
+            if (!stored.isEmpty()) {
+                advice.once(
+                        "former kind",
+                        "is stored as a " + kind
+                                + " in a document, so its items there merge as whole values: call convert() of"
+                                + " its RecordList at one replica, once no older version of the record writes it");
+                Object shown = formerForm(kind).valueOfAll(stored, name, depth).orElse(null);
+                if (!(shown instanceof List<?> values) || values.size() < sizeOf(stored.get(0))) {
+                    throw new IncompatibleTypeException(
+                            "the field " + name + " holds items as whole values that cannot be" + " read here: keep "
+                                    + item.form().type().getName() + " registered with the codec");
+                }
+                return Optional.of(values);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static int sizeOf(Object live) {
+        Object value = ((Crdt<?, ?>) live).value();
+        Object content = value instanceof Optional<?> register ? register.orElse(null) : value;
+        return content instanceof Collection<?> values ? values.size() : 0;
+    }
+
+    @Override
+    public void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+        if (after == null) {
+            remove(places, List.of(Kind.DOCUMENT), edits);
+            remove(places, FORMER_KINDS, edits);
+            return;
+        }
+        ItemForm form = items();
+        Map<String, Object> wanted = form.byUniqueName(places.get(0), (List<?>) after);
+        Optional<Kind> former = formerKindAt(places);
+        if (former.isPresent() && !item.isAt(places)) {
+            formerForm(former.get()).compare(places, before, after, edits);
+        } else {
+            write(form, places, form.byName(before), wanted, edits);
+        }
+    }
+
+    /** Adds the edits that store the whole values of a list as items. */
+    void convert(Place place, List<Runnable> edits) {
+        ItemForm form = items();
+        Object shown = ItemForm.accepted(shownAt(List.of(place)));
+        write(form, List.of(place), form.byName(shown), form.byUniqueName(place, (List<?>) shown), edits);
+    }
+
+    /** Returns the list, which may be {@link Refused}. */
+    Object shownAt(List<Place> places) {
+        Place first = places.get(0);
+        return read(
+                        kind -> Place.liveAt(places, kind),
+                        first.toString(),
+                        first.names().size())
+                .orElse(List.of());
+    }
+
+    private void write(
+            ItemForm form,
+            List<Place> places,
+            Map<String, Object> before,
+            Map<String, Object> after,
+            List<Runnable> edits) {
+        List<Place> lists = new ArrayList<>(places);
+        lists.removeIf(place -> !place.has(Kind.DOCUMENT));
+        StoredItems stored = new StoredItems(lists.isEmpty() ? places.get(0) : lists.remove(0));
+        boolean takesOver = !lists.isEmpty() || formerKindAt(places).isPresent();
+        if (takesOver) {
+            form.byName(shownAt(places)).forEach((name, present) -> {
+                /* an item that is stored elsewhere is written as a new one, unless this write removes it */
+                if (!stored.has(name) && Objects.equals(before.remove(name), after.get(name))) {
+                    after.put(name, ItemForm.accepted(present));
+                }
+            });
+        }
+        stored.compare(before, after, (name, old, now, found) -> form.compare(stored, name, old, now, found), edits);
+        if (takesOver) {
+            remove(lists, List.of(Kind.DOCUMENT), edits);
+            remove(places, FORMER_KINDS, edits);
+        }
+    }
+
+    private static void remove(List<Place> places, List<Kind> kinds, List<Runnable> edits) {
+        places.forEach(place -> kinds.forEach(kind -> edits.add(() -> place.removeOnly(kind))));
+    }
+}

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and changes single items of a list that {@linkplain MergeById merges by id}. Each method takes time for its item and O(log n) for
+ * the list, whereas reading or writing the enclosing record takes time for all items. Get it from {@link Place#records}:
+ *
+ * <pre>{@code
+ * plan.update(it -> it.at("tasks").records(Task.class, "id").update(id, Task::ticked));
+ * }</pre>
+ *
+ * <p>An id may also be given as its text, which is how the paths of change reports have it. If the document still holds the list as whole
+ * values, the methods that change it throw an {@link IllegalStateException} until {@link #convert} is called. Like a place, this is only an
+ * address, and it is not thread-safe.
+ *
+ * @param <I> the record of the items
+ */
+public final class RecordList<I extends Record> {
+
+    private final Place place;
+    private final Class<I> type;
+    private final ListForm list;
+    private final ItemForm items;
+    private final StoredItems stored;
+
+    RecordList(Place place, Policy<I> policy, String id) {
+        this.place = place;
+        type = policy.type();
+        FieldForm item =
+                new FieldForm(Kind.DOCUMENT, ValueForm.of(type, place.document().declaredChanges()), policy, null);
+        list = new ListForm(item, id, new Advice(type, "the list of " + type.getName()));
+        items = list.items();
+        stored = new StoredItems(place);
+    }
+
+    /**
+     * Returns the item with an id.
+     *
+     * @return the item, empty if there is none
+     * @throws IllegalStateException if the constructor of the record refuses the values
+     */
+    public Optional<I> find(Object id) {
+        String name = nameOf(id);
+        Optional<Object> found = hasWholeValues()
+                ? Optional.ofNullable(items.byName(list.shownAt(List.of(place))).get(name))
+                : items.read(place, name);
+        return found.map(ItemForm::accepted).map(type::cast);
+    }
+
+    /**
+     * Adds an item at the end.
+     *
+     * @throws IllegalArgumentException if its id is null or already in the list, or if it cannot be written; then nothing was written
+     */
+    public void add(I item) {
+        String name = items.nameOf(item);
+        if (has(name)) {
+            throw new IllegalArgumentException(place + " already has an item with the id " + name);
+        }
+        write(name, null, item);
+        stored.reorder(order -> order.putLast(name));
+    }
+
+    /**
+     * Reads the item with an id, changes it, and writes the fields that differ.
+     *
+     * @param change returns the new item for the current one
+     * @return whether the item exists
+     * @throws IllegalArgumentException if the new item has another id or cannot be written; then nothing was written
+     */
+    public boolean update(Object id, UnaryOperator<I> change) {
+        String name = nameOf(id);
+        if (!has(name)) {
+            return false;
+        }
+        I before = find(id).orElseThrow();
+        I after = change.apply(before);
+        if (!items.nameOf(after).equals(name)) {
+            throw new IllegalArgumentException("the item " + name + " of " + place + " cannot get another id");
+        }
+        if (write(name, before, after)) {
+            stored.touch();
+        }
+        return true;
+    }
+
+    /**
+     * Moves an item to the position just before another one.
+     *
+     * @return whether both items exist; if not, nothing is moved
+     */
+    public boolean moveBefore(Object id, Object nextId) {
+        String name = nameOf(id);
+        String next = nameOf(nextId);
+        boolean exist = has(name) && has(next);
+        if (exist) {
+            stored.reorder(order -> order.moveBefore(name, next));
+        }
+        return exist;
+    }
+
+    /**
+     * Moves an item to the end.
+     *
+     * @return whether the item exists
+     */
+    public boolean moveToEnd(Object id) {
+        String name = nameOf(id);
+        boolean exists = has(name);
+        if (exists) {
+            stored.reorder(order -> order.moveToEnd(name));
+        }
+        return exists;
+    }
+
+    /**
+     * Removes an item. The removal wins over concurrent edits and moves of it.
+     *
+     * @return whether the item existed
+     */
+    public boolean remove(Object id) {
+        String name = nameOf(id);
+        boolean exists = has(name);
+        if (exists) {
+            stored.discard(name);
+            stored.reorder(order -> order.remove(name));
+        }
+        return exists;
+    }
+
+    /**
+     * Lets the items merge by id, if the document holds them as whole values in a register, a list or a movable list. Takes time for the
+     * whole list. Older versions of the record read the list as empty afterwards.
+     *
+     * <p>Call this at one replica, once no older version writes the list. If two replicas convert it concurrently, both add all items, so the
+     * content of the texts, lists and counters in them is doubled.
+     *
+     * @return whether there was anything to convert
+     * @throws IllegalArgumentException if an id is null or there twice; then nothing was written
+     */
+    public boolean convert() {
+        boolean isNeeded = hasWholeValues();
+        if (isNeeded) {
+            List<Runnable> edits = new ArrayList<>();
+            list.convert(place, edits);
+            edits.forEach(Runnable::run);
+        }
+        return isNeeded;
+    }
+
+    private String nameOf(Object id) {
+        return items.names().nameOf(Objects.requireNonNull(id, "id"));
+    }
+
+    private boolean hasWholeValues() {
+        return ListForm.formerKindAt(List.of(place)).isPresent();
+    }
+
+    /* Every change begins with this. It takes over what an older version has added to a list that is already converted. */
+    private boolean has(String name) {
+        if (!stored.exists() && hasWholeValues()) {
+            throw new IllegalStateException(place
+                    + " holds its items as whole values: call convert() at one replica, or write the enclosing record");
+        }
+        convert();
+        return stored.has(name);
+    }
+
+    private boolean write(String name, @Nullable I before, I after) {
+        List<Runnable> edits = new ArrayList<>();
+        items.compare(stored, name, before, after, edits);
+        edits.forEach(Runnable::run);
+        return !edits.isEmpty();
+    }
+}

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.map.KeyStore;
+import org.crdt4j.sequence.KeyOrder;
+import org.crdt4j.sequence.MovableList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a list that {@linkplain MergeById merges by id} is stored. It uses only kinds that replicas of every version merge.
+ *
+ * <p>The list is a nested document. It has a nested document for each item, named after the item's id, and a movable list of these names,
+ * {@link #ORDER}. Only the addition of an item writes its register {@link #ADDED}. A removal therefore removes that register even if it is
+ * concurrent with an edit or a move, and whatever these leave behind is not an item.
+ *
+ * @param list the place of the list
+ */
+record StoredItems(Place list) {
+
+    static final Field ORDER = new Field("@order", Kind.MOVABLE_LIST);
+
+    /** Holds the name of the field with the id, by which items in JSON are recognised. */
+    static final Field ADDED = new Field("@id", Kind.REGISTER);
+
+    /** Returns the names in the order of a list's document. They may include those of removed items. */
+    static Set<String> namesIn(Document fields) {
+        return fields.readAt(
+                        List.of(ORDER.name()), ORDER.kind(), (MovableList<Object> order) -> new KeyOrder(order).keys())
+                .orElse(Set.of());
+    }
+
+    static boolean isItem(Document fields) {
+        return fields.field(ADDED).isPresent();
+    }
+
+    /** Returns whether a field of a document's store is what a concurrent edit has left of a removed item. */
+    static boolean isRemainder(DotMap<Field, KeyStore<FieldStore>> store, Field field) {
+        KeyStore<FieldStore> item = field.kind() == Kind.DOCUMENT && store.containsKey(ORDER) ? store.get(field) : null;
+        if (item == null) {
+            return false;
+        }
+        @SuppressWarnings("unchecked") // the store of a nested document
+        DotMap<Field, ?> inside = (DotMap<Field, ?>) item.child().content();
+        return !inside.containsKey(ADDED);
+    }
+
+    /** Returns the items of a document's {@linkplain Document#value value} by name and in their order; null if it is not such a list. */
+    static @Nullable Map<String, Map<?, ?>> itemsIn(Map<?, ?> value) {
+        boolean isDocument = !value.isEmpty() && value.keySet().iterator().next() instanceof Field;
+        if (!isDocument || !(value.get(ORDER) instanceof List<?> order)) {
+            return null;
+        }
+        Map<String, Map<?, ?>> items = new LinkedHashMap<>();
+        for (Object entry : order) {
+            if (entry instanceof String name
+                    && !name.isEmpty()
+                    && value.get(new Field(name, Kind.DOCUMENT)) instanceof Map<?, ?> item
+                    && item.containsKey(ADDED)) {
+                items.putIfAbsent(name, item);
+            }
+        }
+        return items;
+    }
+
+    /** Returns the value of an item without {@link #ADDED}. */
+    static Map<?, ?> fieldsOf(Map<?, ?> item) {
+        Map<?, ?> fields = new LinkedHashMap<>(item);
+        fields.remove(ADDED);
+        return fields;
+    }
+
+    boolean exists() {
+        return list.has(Kind.DOCUMENT);
+    }
+
+    boolean isList() {
+        return exists() && list.at(ORDER.name()).has(ORDER.kind());
+    }
+
+    boolean has(String name) {
+        return list.document()
+                .readAt(list.at(name).names(), Kind.DOCUMENT, StoredItems::isItem)
+                .orElse(false);
+    }
+
+    /** Removes the fields of an item. Its name still has to be removed from the order. */
+    void discard(String name) {
+        list.at(name).removeOnly(Kind.DOCUMENT);
+    }
+
+    void reorder(Consumer<KeyOrder> changes) {
+        list.at(ORDER.name()).updateMovableList(order -> changes.accept(new KeyOrder(order)));
+    }
+
+    /** Goes with every edit, so that the document is still recognised as a list after a concurrent removal of the whole list. */
+    void touch() {
+        list.at(ORDER.name()).touch(ORDER.kind());
+    }
+
+    /** Changes the fields of one item. */
+    interface ItemEdits<I> {
+
+        /**
+         * Adds the edits that change an item.
+         *
+         * @param before the item as it was read, null for a new one
+         */
+        void compare(String name, @Nullable I before, I after, List<Runnable> edits);
+    }
+
+    /**
+     * Adds the edits that change the list from one value to another. Changes that have arrived since it was read stay, as concurrent ones
+     * would.
+     *
+     * @param before the items as they were read, by name and in their order
+     * @param after the new items
+     */
+    <I> void compare(Map<String, I> before, Map<String, I> after, ItemEdits<I> items, List<Runnable> edits) {
+        /* The trial of a write runs on an empty document, and has to check the edits of all items. */
+        boolean isTrial = !exists();
+        List<String> wanted = new ArrayList<>(after.keySet());
+        List<String> read = new ArrayList<>(before.keySet());
+        boolean isReordered = !wanted.equals(read);
+        after.forEach((name, item) -> {
+            I old = before.get(name);
+            if (old == null || (!old.equals(item) && (isTrial || has(name)))) {
+                items.compare(name, old, item, edits);
+            }
+        });
+        if (!isReordered) {
+            edits.add(this::touch);
+            return;
+        }
+        wanted.removeIf(name -> before.containsKey(name) && !has(name));
+        read.stream().filter(name -> !after.containsKey(name)).forEach(name -> edits.add(() -> discard(name)));
+        edits.add(() -> reorder(order -> order.edit(read, wanted)));
+    }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedDocument;
+import org.junit.jupiter.api.Test;
+
+/** The log names each component once that cannot merge as it seems to. */
+class AdviceTest {
+
+    record Room(int id, @MergeAs(Kind.LIST) List<String> findings) {}
+
+    record Floor(Room room) {}
+
+    record Tagged(Set<String> tags) {}
+
+    record Point(
+            int x,
+            Optional<Point> next,
+            @MergeAs(Kind.REGISTER) List<String> labels) {}
+
+    record Misleading(
+            @MergeAs(Kind.MOVABLE_LIST) List<Room> annotationInAnItem,
+            @MergeAs(Kind.LIST) List<Floor> annotationFurtherDown,
+            @MergeAs(Kind.LIST) List<Tagged> setInAnItem,
+            @MergeAs(Kind.LIST) List<List<String>> listInAList,
+            Set<Room> annotationInAnElement,
+            @MergeByKey Map<String, List<String>> listInAMap,
+            @MergeByKey Map<String, Map<String, List<String>>> listInTwoMaps,
+            @MergeByKey(valuesAs = Kind.LIST) Map<String, List<Room>> annotationInAListInAMap,
+            Optional<List<String>> optionalList,
+            Optional<Set<String>> optionalSet,
+            Collection<String> collection,
+            SortedSet<String> sortedSet) {}
+
+    record Clear(
+            @MergeById("id") List<Room> byId,
+            @MergeAs(Kind.LIST) List<Point> values,
+            @MergeAs(Kind.REGISTER) List<Room> oneValue,
+            @MergeByKey Map<String, Room> records,
+            @MergeByKey(valuesAs = Kind.REGISTER) Map<String, List<String>> registers,
+            Set<List<String>> elements) {}
+
+    private final ReplicatedDocument document = Replica.builder("ann").open().document("shared");
+
+    private List<String> componentsNamedFor(Record record) {
+        return LoggedAdvice.during(() -> {
+                    document.write(record, record);
+                    document.write(record, record);
+                })
+                .stream()
+                .map(line -> line.substring(record.getClass().getName().length() + 1, line.indexOf(' ')))
+                .toList();
+    }
+
+    @Test
+    void whatCannotMergeAsItSeems_isNamedOnce() {
+        Misleading record = new Misleading(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                new TreeSet<>());
+
+        assertEquals(
+                List.of(
+                        "annotationInAnItem",
+                        "annotationFurtherDown",
+                        "setInAnItem",
+                        "listInAList",
+                        "annotationInAnElement",
+                        "listInAMap",
+                        "listInTwoMaps",
+                        "annotationInAListInAMap",
+                        "optionalList",
+                        "optionalSet",
+                        "collection",
+                        "sortedSet"),
+                componentsNamedFor(record));
+    }
+
+    @Test
+    void whatIsDeclared_isNotNamed() {
+        assertEquals(
+                List.of(),
+                componentsNamedFor(new Clear(List.of(), List.of(), List.of(), Map.of(), Map.of(), Set.of())));
+    }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+
+/** Collects what the log says about records. */
+final class LoggedAdvice {
+
+    private LoggedAdvice() {}
+
+    static List<String> during(Runnable action) {
+        List<String> lines = new ArrayList<>();
+        Logger log = Logger.getLogger(Policy.class.getName());
+        Handler handler = new Handler() {
+            @Override
+            public void publish(LogRecord line) {
+                lines.add(line.getMessage());
+            }
+
+            @Override
+            public void flush() {}
+
+            @Override
+            public void close() {}
+        };
+        log.addHandler(handler);
+        try {
+            action.run();
+        } finally {
+            log.removeHandler(handler);
+        }
+        return lines;
+    }
+}
