@@ -569,6 +569,21 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
     @Override
     public abstract DotMap<K, S> removal();
 
+    @InternalApi
+    @Override
+    public final DotMap<K, S> placeholders() {
+        List<K> keys = new ArrayList<>();
+        List<S> stores = new ArrayList<>();
+        forEach((key, store) -> {
+            S kept = store.placeholders();
+            if (!kept.isEmpty()) {
+                keys.add(key);
+                stores.add(kept);
+            }
+        });
+        return keys.isEmpty() ? nothingTouched() : of(keys, stores, true);
+    }
+
     /** Equal if the non-empty entries are equal, regardless of which empty keys a partial map lists. */
     @Override
     public final boolean equals(@Nullable Object object) {

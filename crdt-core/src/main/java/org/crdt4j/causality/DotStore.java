@@ -109,6 +109,15 @@ public interface DotStore<S extends DotStore<S>> {
     }
 
     /**
+     * Returns the elements of the texts and lists in this store as removed ones, and nothing else. If the delta with this store is taken back,
+     * later inserts can still be attached to them.
+     */
+    @InternalApi
+    default S placeholders() {
+        return bottom();
+    }
+
+    /**
      * Returns the dots that a delta with this store and without a context changes, if they are known without a search; see {@link
      * CausalContext#ofDelta}.
      *

@@ -135,6 +135,11 @@ public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<Fie
     }
 
     @Override
+    public FieldStore placeholders() {
+        return with(content.placeholders());
+    }
+
+    @Override
     public FieldStore removal() {
         return with(content.removal());
     }

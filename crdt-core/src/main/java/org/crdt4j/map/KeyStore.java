@@ -74,6 +74,12 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child) implements 
         return with(DotSet.empty(), child.removed());
     }
 
+    @InternalApi
+    @Override
+    public KeyStore<S> placeholders() {
+        return with(DotSet.empty(), child.placeholders());
+    }
+
     @Override
     public KeyStore<S> removal() {
         return with(DotSet.empty(), child.removal());

@@ -2,9 +2,12 @@
 package org.crdt4j.replica;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
@@ -19,6 +22,7 @@ import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Visibility;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.Admission;
@@ -254,6 +258,31 @@ final class LiveObjects implements ObjectAccess {
     /** Returns the states of all readable objects of the application. */
     List<ObjectImage<?, ?, ?>> images() {
         return replicaLock.reading(() -> listeners.images(new Listeners.Interest("", null)));
+    }
+
+    /** Gives the objects with some names the content and the clocks that they have in another store. The caller holds the lock. */
+    void rewind(ReplicaState state, Set<String> names, ObjectStore wanted) {
+        Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> replacements = new LinkedHashMap<>();
+        for (String name : names) {
+            for (ObjectEntry<?, ?, ?> present : objects.named(name)) {
+                if (present.isReadable() && wanted.get(name, present.type().name()) == null) {
+                    replacements.put(present, objects.prepare(name, present.type()));
+                }
+            }
+            for (ObjectEntry<?, ?, ?> other : wanted.named(name)) {
+                ObjectEntry<?, ?, ?> present = objects.get(name, other.type().name());
+                replacements.put(present == null ? objects.prepare(name, other.type()) : present, state.adopt(other));
+            }
+        }
+        try {
+            replacements.forEach((before, after) -> {
+                listeners.replacing(before, after);
+                state.rewind(before, after);
+            });
+        } finally {
+            visibility.publish();
+        }
+        listeners.flush();
     }
 
     /** Removes what the objects keep of content that is no longer visible. */

@@ -72,6 +72,7 @@ import org.crdt4j.replica.unreadable.KnownTypes;
 import org.crdt4j.replica.unreadable.TypeConflicts;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.crdt4j.replica.upkeep.Upkeep;
+import org.crdt4j.replica.upload.Review;
 import org.crdt4j.replica.upload.Uploads;
 import org.crdt4j.replica.write.ObjectLookup;
 import org.crdt4j.replica.write.ReplicaLock;
@@ -938,6 +939,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     KnownTypes knownTypes() {
         return unreadable.types();
+    }
+
+    Review review(List<byte[]> checked, VersionVector confirmed) {
+        return new Review(state, replicaLock, unreadable.types(), checked, confirmed);
     }
 
     /** Returns the state, for tests and for the classes that serve crdt-spaces. */

@@ -44,6 +44,7 @@ import org.crdt4j.replica.upload.PushJoin;
 import org.crdt4j.replica.upload.UploadCheck;
 import org.crdt4j.replica.upload.Uploads;
 import org.crdt4j.replica.upload.ValueSizes;
+import org.crdt4j.replica.upload.Withdrawing;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 
@@ -113,23 +114,12 @@ public final class ReplicaLog {
         long last = 0;
         for (byte[] bytes : messages) {
             Message message = decode(bytes);
-            last = Math.max(last, headerOf(message).get(origin));
+            last = Math.max(last, PushJoin.headerOf(message).get(origin));
             for (Message.AnyPush push : PushJoin.pushesIn(message)) {
                 last = push.origin().equals(origin) ? Math.max(last, push.last()) : last;
             }
         }
         return last;
-    }
-
-    private static VersionVector headerOf(Message message) {
-        if (message instanceof Message.Rows rows) {
-            return rows.header();
-        } else if (message instanceof Message.Piece piece) {
-            return piece.header();
-        } else if (message instanceof Message.Advance end) {
-            return end.header();
-        }
-        return message instanceof Message.RangeRows rows ? rows.range().header() : VersionVector.empty();
     }
 
     /** Returns the replicas that have rights in any bounded counter. Visits all objects, under the lock. */
@@ -279,7 +269,7 @@ public final class ReplicaLog {
         for (byte[] bytes : messages) {
             rowsIn(decode(bytes)).forEach(row -> names.add(row.name()));
         }
-        names.removeIf(ObjectNames::isInternal);
+        names.removeIf(name -> ObjectNames.isInternal(name) || name.equals(Withdrawing.EMPTY_NAME));
         return names;
     }
 
@@ -472,7 +462,7 @@ public final class ReplicaLog {
         return StableForm.read(parts, state.codec());
     }
 
-    private List<byte[]> checked(List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
+    List<byte[]> checked(List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
         try {
             return new UploadCheck(state, unreadable, mayWrite).accepted(messages);
         } catch (CrdtException refusal) {

@@ -33,7 +33,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
     private static final ThreadLocal<@Nullable Running> UPDATING = new ThreadLocal<>();
 
-    private final ObjectAccess access = new Access();
+    private final ObjectAccess access;
     private final Set<MovingListener> listening = ConcurrentHashMap.newKeySet();
 
     /* An update whose code a thread is running: the name that was given to it, and the update of other objects within which it runs. */
@@ -41,7 +41,14 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             RoutedObjects objects, String object, @Nullable Running outer) {}
 
     /** Creates an instance; for subclasses. */
-    protected RoutedObjects() {}
+    protected RoutedObjects() {
+        access = new Access();
+    }
+
+    /** Creates an instance whose handles do not use a replica. */
+    RoutedObjects(ObjectAccess access) {
+        this.access = access;
+    }
 
     /**
      * Runs a function on the replica that holds an object, and opens that replica if necessary.

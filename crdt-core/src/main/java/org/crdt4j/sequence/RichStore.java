@@ -181,6 +181,11 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
     }
 
     @Override
+    public RichStore placeholders() {
+        return ofText(text.placeholders());
+    }
+
+    @Override
     public RichStore withdrawn() {
         return with(text.withdrawn(), marks.withdrawn());
     }

@@ -521,6 +521,12 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return bottom();
     }
 
+    @Override
+    public SequenceStore placeholders() {
+        List<Span> removed = all().spans().stream().map(Span::asRemoved).toList();
+        return of(new Elements(content, removed, CausalContext.empty()), content, true);
+    }
+
     /** Returns the removals of this delta. */
     @Override
     public SequenceStore withdrawn() {

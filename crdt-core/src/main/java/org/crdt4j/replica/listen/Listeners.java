@@ -337,6 +337,17 @@ public final class Listeners {
         }
     }
 
+    /** Records the changes that lead from an object to the one that is about to take its place, which may lack some of its events. */
+    public void replacing(ObjectEntry<?, ?, ?> before, ObjectEntry<?, ?, ?> after) {
+        if (hasListeners(before)) {
+            settle(before);
+            for (Object change : backlog.imageOf(before).changesUntil(backlog.imageOf(after))) {
+                pending = OnDemand.list(pending);
+                pending.add(new Pending(after, change, false));
+            }
+        }
+    }
+
     /** Announces the changes after they were applied. */
     public void flush() {
         if (pending.isEmpty()) {

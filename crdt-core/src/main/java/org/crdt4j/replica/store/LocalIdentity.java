@@ -57,6 +57,11 @@ public final class LocalIdentity {
         moves = count;
     }
 
+    /** Ends the undo histories of the handles, which may refer to withdrawn events. */
+    void noteWithdrawal() {
+        moves--; // a lineage counts upwards
+    }
+
     int moves() {
         return moves;
     }

@@ -174,6 +174,31 @@ public final class ReplicaState {
         changed(after);
     }
 
+    /** Returns a copy of an object of another replica that can become an object of this one. */
+    public ObjectEntry<?, ?, ?> adopt(ObjectEntry<?, ?, ?> other) {
+        return other.copy(
+                new ObjectContext(this, new MutableCausalContext(other.clock().snapshot())));
+    }
+
+    /** Replaces an object with one that lacks withdrawn events. The pushes of these must not be sent again, and cannot be undone. */
+    public void rewind(ObjectEntry<?, ?, ?> before, ObjectEntry<?, ?, ?> after) {
+        visibility.close(before);
+        visibility.close(after);
+        before.clock().vector().forEach((origin, event) -> {
+            if (history.index().at(origin, event) == before) {
+                history.index().remove(origin, event);
+            }
+        });
+        objects.replace(before, after);
+        if (after.isUsed()) {
+            reindex(after, VersionVector.empty());
+        } else {
+            objects.remove(after); // so that its name is free for another type
+        }
+        history.recent().clear();
+        identity.noteWithdrawal();
+    }
+
     /** Switches to another identity; the events of the previous one stay unchanged. */
     public void become(ReplicaId next, long lastEventOfIt) {
         identity.become(next, lastEventOfIt);

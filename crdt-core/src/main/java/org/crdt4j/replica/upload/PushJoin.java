@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -41,6 +42,18 @@ public final class PushJoin {
             return events.events();
         }
         return message instanceof Message.AnyPush push ? List.of(push) : List.of();
+    }
+
+    /** Returns the version that a message with a state claims; empty for a message of another kind. */
+    public static VersionVector headerOf(Message message) {
+        if (message instanceof Message.Rows rows) {
+            return rows.header();
+        } else if (message instanceof Message.Piece piece) {
+            return piece.header();
+        } else if (message instanceof Message.Advance end) {
+            return end.header();
+        }
+        return message instanceof Message.RangeRows rows ? rows.range().header() : VersionVector.empty();
     }
 
     /** Returns the push with some parts, which ends with the latest of them. */

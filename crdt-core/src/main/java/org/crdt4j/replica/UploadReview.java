@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.upload.Review;
+import org.crdt4j.replica.upload.Trial;
+
+/**
+ * Shows an upload to a rule of the application before a server applies it. The rule runs without the lock of the replica, on copies of the
+ * objects that it uses. Used once, by one thread.
+ */
+@InternalApi
+public final class UploadReview {
+
+    /** The most entries in the result of {@link #ask}. */
+    public static final int MAX_REFUSALS = Review.MAX_REFUSALS;
+
+    private final Replica replica;
+    private final Review review;
+
+    UploadReview(Replica replica, Review review) {
+        this.replica = replica;
+        this.review = review;
+    }
+
+    /**
+     * Checks an upload as {@link ReplicaLog#receiveWhole} does, and changes nothing.
+     *
+     * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
+     * @throws org.crdt4j.error.CrdtException if the upload could not be applied
+     */
+    public static UploadReview begin(
+            Replica replica, byte[] upload, Predicate<ReplicaId> mayWrite, VersionVector confirmed) {
+        ReplicaLog log = ReplicaLog.of(replica);
+        return new UploadReview(
+                replica, log.atomically(() -> replica.review(log.checked(List.of(upload), mayWrite), confirmed)));
+    }
+
+    /**
+     * Asks a rule, perhaps several times about different parts of the upload.
+     *
+     * @param rule returns the reason for a refusal, or empty
+     * @return the reason for each set of refused events; empty if the whole upload may be applied
+     */
+    public Map<CausalContext, String> ask(Function<Proposal, Optional<String>> rule) {
+        return review.ask((trial, step) -> {
+            Proposal proposal = new Proposal(trial, step);
+            try {
+                return rule.apply(proposal);
+            } finally {
+                proposal.isOver = true;
+            }
+        });
+    }
+
+    /** Returns whether the replica still has what the rule has seen of it. */
+    public boolean isCurrent() {
+        return review.isCurrent();
+    }
+
+    /**
+     * Applies the upload, of which the rule must have refused nothing.
+     *
+     * @param receiver applies messages as {@link ReplicaLog#receiveWhole} does; called under the lock
+     * @param evenIfOutdated is asked under the lock if the review is not current
+     * @return false if nothing was applied, because the review is not current
+     */
+    public boolean apply(Consumer<byte[]> receiver, BooleanSupplier evenIfOutdated) {
+        List<byte[]> accepted = review.accepted();
+        return ReplicaLog.of(replica).atomically(() -> {
+            boolean isCurrent = review.isCurrent();
+            if (!isCurrent && !evenIfOutdated.getAsBoolean()) {
+                return false;
+            }
+            accepted.forEach(receiver);
+            if (isCurrent) {
+                review.applied();
+            }
+            return true;
+        });
+    }
+
+    /** A change that a rule is asked about. It can be used only until the rule returns. Thread-safe. */
+    @InternalApi
+    public static final class Proposal {
+
+        private final Trial trial;
+        private final Trial.Step step;
+        private volatile boolean isOver;
+
+        private Proposal(Trial trial, Trial.Step step) {
+            this.trial = trial;
+            this.step = step;
+        }
+
+        /** Returns the reports, sorted by the names of their objects. */
+        public List<ObjectChange<?>> changes() {
+            return step.reports();
+        }
+
+        /** Returns for each name of a changed object the names of the types that were changed under it. */
+        public SortedMap<String, Set<String>> types() {
+            return step.types();
+        }
+
+        /** Returns the read-only objects after the change, or before it. */
+        public ReplicaObjects objects(boolean isAfter) {
+            return new ReadOnlyObjects(
+                    new ReadOnlyObjects.Source() {
+                        @Override
+                        public <T extends Crdt<D, C>, D extends Delta<D>, C> T object(
+                                String name, CrdtType<T, D, C> type) {
+                            checkNotOver();
+                            return trial.object(name, type, isAfter ? step : null)
+                                    .crdt();
+                        }
+                    },
+                    trial);
+        }
+
+        /** Returns the sorted names with a prefix of the objects that are not empty after the change, or before it. */
+        public List<String> names(String prefix, boolean isAfter) {
+            checkNotOver();
+            return trial.names(prefix, isAfter ? step : null);
+        }
+
+        private void checkNotOver() {
+            if (isOver) {
+                throw new IllegalStateException(
+                        "the space of an upload can be read only until the rule returns: copy the values that you need");
+            }
+        }
+    }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upload.Withdrawing;
+
+/**
+ * Takes back events of a client that no server has stored. Each such push gets a replacement with the same event numbers and without content.
+ * The client appends the replacements to its log, and reads that log as if they stood in the place of the originals. Thread-safe.
+ */
+@InternalApi
+public final class Withdrawal {
+
+    /**
+     * What is withdrawn for one refusal.
+     *
+     * @param events the refused events, and those that depend on them
+     * @param pushes their messages, in the order in which they were made
+     */
+    @InternalApi
+    public record Group(CausalContext events, List<byte[]> pushes) {}
+
+    /**
+     * What is withdrawn.
+     *
+     * @param groups one for each refusal; it is empty if its events were withdrawn before
+     */
+    @InternalApi
+    public record Plan(List<Group> groups, List<byte[]> replacements) {}
+
+    private final Replica replica;
+    private final Withdrawing withdrawing;
+
+    private Withdrawal(Replica replica) {
+        this.replica = replica;
+        withdrawing = new Withdrawing(replica.state().codec(), replica.knownTypes());
+    }
+
+    /** Returns the instance for a replica. It has no state, and need not be kept. */
+    public static Withdrawal of(Replica replica) {
+        return new Withdrawal(replica);
+    }
+
+    /**
+     * Finds the pushes of some events, and the later ones that depend on them. No change of the replica may come between this call and
+     * {@link #apply}.
+     *
+     * @param log all messages of the replica, with earlier replacements in their places
+     * @param unsent the events that no server has stored
+     * @param refused sets of unsent events
+     * @return empty if the log has some of the unsent events only as a part of a state
+     */
+    public Optional<Plan> plan(List<byte[]> log, CausalContext unsent, List<CausalContext> refused) {
+        return withdrawing
+                .plan(log, unsent, refused)
+                .map(plan -> new Plan(
+                        IntStream.range(0, refused.size())
+                                .mapToObj(index -> new Group(
+                                        plan.events().get(index), plan.groups().get(index)))
+                                .toList(),
+                        plan.replacements()));
+    }
+
+    /** Returns messages in which each push has given way to the last of some replacements that has its numbers. */
+    public List<byte[]> replace(List<byte[]> messages, List<byte[]> replacements) {
+        return replacements.isEmpty() ? messages : withdrawing.replace(messages, replacements);
+    }
+
+    /**
+     * Gives the objects of withdrawn pushes the content that they have without these. Listeners hear the difference, and undo histories end. If
+     * it throws, nothing is changed.
+     *
+     * @param log all messages of the replica, as they were written
+     * @param replacements all replacements so far
+     * @param empty a new replica with the same settings, into which the log is read
+     */
+    public void apply(List<byte[]> log, List<byte[]> replacements, Replica empty) {
+        ReplicaLog.of(replica).atomically(() -> {
+            ReplicaState state = replica.state();
+            Set<String> names = withdrawing.objectsOf(log, replacements);
+            names.forEach(name -> state.objects().named(name).stream()
+                    .filter(ObjectEntry::isReadable)
+                    .forEach(entry -> empty.objects.know(entry.type())));
+            replace(log, replacements).forEach(ReplicaLog.of(empty)::replayOne);
+            if (!empty.version().covers(replica.version())) {
+                throw new IllegalStateException("the log of '" + replica.name() + "' lacks some of its changes");
+            }
+            replica.objects.rewind(state, names, empty.state().objects());
+            return true;
+        });
+    }
+}

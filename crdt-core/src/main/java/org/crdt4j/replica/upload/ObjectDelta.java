@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.upload;
+
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.document.FieldStore;
+import org.crdt4j.map.KeyStore;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.set.GrowOnlySet;
+import org.jspecify.annotations.Nullable;
+
+/** A decoded delta, with the name and the type of its object. Immutable. */
+final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
+
+    final String name;
+    final CrdtType<T, D, C> type;
+    final D delta;
+
+    /* computed on demand, by the one thread that uses this */
+    private @Nullable CausalContext contentDots;
+
+    private ObjectDelta(String name, CrdtType<T, D, C> type, D delta) {
+        this.name = name;
+        this.type = type;
+        this.delta = delta;
+    }
+
+    static <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectDelta<T, D, C> decode(
+            Message.Row row, CrdtType<T, D, C> type, Codec codec) {
+        return new ObjectDelta<>(row.name(), type, codec.decode(type.format(), row.content()));
+    }
+
+    Message.Row encode(Codec codec) {
+        return Message.Row.ofDelta(name, type, codec.plain().encode(type.format(), delta));
+    }
+
+    @SuppressWarnings("unchecked") // callers pass only deltas of this object
+    private ObjectDelta<T, D, C> with(Object other) {
+        return new ObjectDelta<>(name, type, (D) other);
+    }
+
+    /** Joins a later delta of the same object. */
+    ObjectDelta<T, D, C> join(ObjectDelta<?, ?, ?> later) {
+        return with(delta.join(with(later.delta).delta));
+    }
+
+    boolean isBottom() {
+        return delta.isBottom();
+    }
+
+    /** Returns the highest dot of an origin in the content, or 0. */
+    long lastDotOf(ReplicaId origin) {
+        return delta instanceof Causal<?> causal
+                ? CausalContext.of(causal.store()).max(origin)
+                : 0;
+    }
+
+    /** Returns the content that some events have added. A type without dots has none that could be told from the rest. */
+    ObjectDelta<T, D, C> addedBy(CausalContext events) {
+        return delta instanceof Causal<?> causal ? adding(causal.store().within(events)) : with(type.bottom());
+    }
+
+    /** Returns the inserted elements of texts and lists as removed ones, to which later inserts can still be attached. */
+    ObjectDelta<T, D, C> placeholders() {
+        return delta instanceof Causal<?> causal ? adding(causal.store().placeholders()) : with(type.bottom());
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the store is a part of this delta's store
+    private ObjectDelta<T, D, C> adding(DotStore<?> store) {
+        return with(store.isEmpty() ? type.bottom() : new Causal(store.addition(), CausalContext.of(store)));
+    }
+
+    boolean hasOnlyPlaceholders() {
+        return delta instanceof Causal<?> && delta.equals(placeholders().delta);
+    }
+
+    /**
+     * Whether this overwrites or removes content of an earlier delta. It then lacks the removal of what that delta has overwritten, or includes
+     * its amount. A delta without dots builds on all earlier ones of its author, except in a set that only grows.
+     */
+    boolean dependsOn(ObjectDelta<?, ?, ?> earlier) {
+        if (delta instanceof Causal<?> causal) {
+            return !causal.context().minus(earlier.contentDots()).equals(causal.context());
+        }
+        return !type.name().equals(GrowOnlySet.type().name());
+    }
+
+    private CausalContext contentDots() {
+        if (contentDots == null) {
+            MutableCausalContext dots = new MutableCausalContext();
+            addContentDots(((Causal<?>) delta).store(), dots);
+            contentDots = dots.snapshot();
+        }
+        return contentDots;
+    }
+
+    /* Each change below a key replaces the dot that keeps the key present. That dot is left out, or no two fields would be independent. */
+    private static void addContentDots(DotStore<?> store, MutableCausalContext dots) {
+        if (store instanceof DotMap<?, ?> map) {
+            map.forEach((key, child) -> addContentDots(child, dots));
+        } else if (store instanceof KeyStore<?> key) {
+            addContentDots(key.child(), dots);
+        } else if (store instanceof FieldStore field) {
+            addContentDots(field.content(), dots);
+        } else {
+            dots.addAll(CausalContext.of(store));
+        }
+    }
+}

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.upload;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.unreadable.KnownTypes;
+
+/**
+ * Plans how a client takes back events that no server has stored. An origin's events have no gaps, so each withdrawn push is replaced by one
+ * with the same numbers and without content. Uses only the codec and the types of the replica. Thread-safe.
+ */
+public final class Withdrawing {
+
+    /** The object to which the numbers of withdrawn events are moved. It stays empty, so applications do not see it. */
+    public static final String EMPTY_NAME = "crdt4j:withdrawn";
+
+    static final Effect.Key EMPTY_OBJECT =
+            new Effect.Key(EMPTY_NAME, EnableWinsFlag.type().name());
+
+    /**
+     * What is withdrawn.
+     *
+     * @param groups for each refusal, the messages of its pushes and of those that depend on them, in their order; perhaps none
+     * @param events the events of each group
+     * @param replacements one message for each of these pushes
+     */
+    public record Plan(List<List<byte[]>> groups, List<CausalContext> events, List<byte[]> replacements) {}
+
+    private final Codec codec;
+    private final KnownTypes types;
+
+    public Withdrawing(Codec codec, KnownTypes types) {
+        this.codec = codec;
+        this.types = types;
+    }
+
+    /**
+     * Finds the pushes of some events, and the later ones that depend on them.
+     *
+     * @param log all messages of the replica
+     * @param unsent the events that no server has stored
+     * @param refused sets of unsent events
+     * @return empty if the log has some of the unsent events only as a part of a state
+     */
+    public Optional<Plan> plan(List<byte[]> log, CausalContext unsent, List<CausalContext> refused) {
+        List<Effect> pushes = unsentPushes(log, unsent);
+        if (pushes.isEmpty()) {
+            return Optional.empty();
+        }
+        List<List<Effect>> groups =
+                refused.stream().<List<Effect>>map(any -> new ArrayList<>()).toList();
+        Map<Integer, Effect> joined = new TreeMap<>();
+        Map<Effect.Key, Integer> lastKept = new HashMap<>();
+        for (int index = 0; index < pushes.size(); index++) {
+            Effect push = pushes.get(index);
+            int group = groupOf(push, refused, joined);
+            if (group >= 0) {
+                groups.get(group).add(push);
+                joined.merge(group, push, Effect::join);
+            } else {
+                for (Effect.Key key : push.deltas.keySet()) {
+                    lastKept.put(key, index);
+                }
+            }
+        }
+        Set<Effect> withdrawn = new HashSet<>();
+        groups.forEach(withdrawn::addAll);
+        List<byte[]> replacements = new ArrayList<>();
+        for (int index = 0; index < pushes.size(); index++) {
+            int position = index;
+            if (withdrawn.contains(pushes.get(index))) {
+                replacements.add(
+                        encode(replacement(pushes.get(index), key -> lastKept.getOrDefault(key, -1) > position)));
+            }
+        }
+        return Optional.of(new Plan(
+                groups.stream()
+                        .map(group -> group.stream()
+                                .map(push -> encode(push.pushes.get(0)))
+                                .toList())
+                        .toList(),
+                groups.stream()
+                        .map(group -> group.isEmpty()
+                                ? CausalContext.empty()
+                                : Effect.ofAll(group).events())
+                        .toList(),
+                replacements));
+    }
+
+    /* returns none unless each unsent event is in exactly one push */
+    private List<Effect> unsentPushes(List<byte[]> log, CausalContext unsent) {
+        MutableCausalContext found = new MutableCausalContext();
+        List<Effect> pushes = new ArrayList<>();
+        for (byte[] bytes : log) {
+            Message message = decode(bytes);
+            if (overlap(CausalContext.of(PushJoin.headerOf(message)), unsent)) {
+                return List.of();
+            }
+            for (Message.AnyPush push : PushJoin.pushesIn(message)) {
+                if (unsent.covers(push.origin(), push.last()) && !found.covers(push.origin(), push.last())) {
+                    if (!unsent.covers(push.origin(), push.first()) || found.covers(push.origin(), push.first())) {
+                        return List.of();
+                    }
+                    found.addInterval(push.origin(), push.first(), push.last());
+                    pushes.add(Effect.of(push, codec, types));
+                }
+            }
+        }
+        return found.covers(unsent) ? pushes : List.of();
+    }
+
+    private static boolean overlap(CausalContext one, CausalContext other) {
+        return !one.minus(other).equals(one);
+    }
+
+    private static int groupOf(Effect push, List<CausalContext> refused, Map<Integer, Effect> groups) {
+        Message.AnyPush only = push.pushes.get(0);
+        if (push.deltas.keySet().equals(Set.of(EMPTY_OBJECT))) {
+            return -1; // it was withdrawn before
+        }
+        for (int group = 0; group < refused.size(); group++) {
+            if (refused.get(group).covers(only.origin(), only.last())) {
+                return group;
+            }
+        }
+        for (Map.Entry<Integer, Effect> group : groups.entrySet()) {
+            if (push.dependsOn(group.getValue())) {
+                return group.getKey();
+            }
+        }
+        return -1;
+    }
+
+    /* Placeholders disclose the name of their object, so they are kept only where a later change may need them. */
+    private Message.AnyPush replacement(Effect withdrawn, Predicate<Effect.Key> isChangedLater) {
+        Message.AnyPush push = withdrawn.pushes.get(0);
+        Map<Effect.Key, ObjectDelta<?, ?, ?>> placeholders =
+                withdrawn.hasOnlyPlaceholders() ? Map.of() : withdrawn.placeholders().deltas;
+        List<Message.Part> parts = new ArrayList<>();
+        for (Message.Part part : push.parts()) {
+            Effect.Key key = Effect.Key.of(part.row());
+            ObjectDelta<?, ?, ?> kept = placeholders.get(key);
+            if (kept != null && isChangedLater.test(key)) {
+                parts.add(new Message.Part(push.first() - 1, part.last(), kept.encode(codec)));
+            }
+        }
+        if (parts.stream().noneMatch(part -> part.last() == push.last())) {
+            var type = EnableWinsFlag.type();
+            byte[] nothing = codec.plain().encode(type.format(), type.bottom());
+            parts.add(new Message.Part(push.first() - 1, push.last(), Message.Row.ofDelta(EMPTY_NAME, type, nothing)));
+        }
+        return PushJoin.push(push.origin(), push.first(), push.last(), parts);
+    }
+
+    /** Returns messages in which each push has given way to the last of some replacements that has its numbers. */
+    public List<byte[]> replace(List<byte[]> messages, List<byte[]> replacements) {
+        Map<Dot, Message.AnyPush> byLastEvent = new HashMap<>();
+        for (byte[] bytes : replacements) {
+            PushJoin.pushesIn(decode(bytes)).forEach(push -> byLastEvent.put(lastEventOf(push), push));
+        }
+        List<byte[]> result = new ArrayList<>();
+        for (byte[] bytes : messages) {
+            List<Message.AnyPush> pushes = PushJoin.pushesIn(decode(bytes));
+            if (pushes.stream().anyMatch(push -> byLastEvent.containsKey(lastEventOf(push)))) {
+                pushes.forEach(push -> result.add(encode(byLastEvent.getOrDefault(lastEventOf(push), push))));
+            } else {
+                result.add(bytes);
+            }
+        }
+        return result;
+    }
+
+    /** Returns the names of the objects that the pushes with the numbers of some replacements change, in any of their forms. */
+    public Set<String> objectsOf(List<byte[]> messages, List<byte[]> replacements) {
+        Set<Dot> replaced = new HashSet<>();
+        replacements.forEach(
+                bytes -> PushJoin.pushesIn(decode(bytes)).forEach(push -> replaced.add(lastEventOf(push))));
+        return Stream.concat(messages.stream(), replacements.stream())
+                .flatMap(bytes -> PushJoin.pushesIn(decode(bytes)).stream())
+                .filter(push -> replaced.contains(lastEventOf(push)))
+                .flatMap(push -> push.parts().stream())
+                .map(part -> part.row().name())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Dot lastEventOf(Message.AnyPush push) {
+        return new Dot(push.origin(), push.last());
+    }
+
+    private Message decode(byte[] message) {
+        return codec.decode(MessageFormat.INSTANCE, message);
+    }
+
+    private byte[] encode(Message.AnyPush push) {
+        return codec.encode(MessageFormat.INSTANCE, push);
+    }
+}
