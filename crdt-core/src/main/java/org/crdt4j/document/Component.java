@@ -175,7 +175,12 @@ final class Component {
         return isRecord() && !optional ? field.nested().absent(depth + 1) : orElse;
     }
 
-    private boolean isRecord() {
+    /** Returns the policy of a component that {@linkplain #isRecord is a record}. */
+    Policy<?> nested() {
+        return field.nested();
+    }
+
+    boolean isRecord() {
         return kind == Kind.DOCUMENT && field.form().type().isRecord();
     }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.jspecify.annotations.Nullable;
 
@@ -228,6 +229,48 @@ public final class Policy<R extends Record> {
                 .limit(MAX_BOUND)
                 .toList();
         return policy;
+    }
+
+    /**
+     * Returns a function that reads one component of a document, even if the constructor would refuse the whole record.
+     *
+     * @param path the name of a component, with dots for those of nested records
+     * @throws IllegalArgumentException if there is no such component
+     */
+    @InternalApi
+    public Function<Document, @Nullable Object> readerOf(String path) {
+        List<String> names = List.of(path.split("\\.", -1));
+        Component found = named(names.get(0));
+        for (String name : names.subList(1, names.size())) {
+            if (!found.isRecord()) {
+                throw new IllegalArgumentException("'" + found.name() + "' in '" + path + "' is not a nested record");
+            }
+            found = found.nested().named(name);
+        }
+        return document -> document.bound(this).valueAt(document, names);
+    }
+
+    private Component named(String name) {
+        return components.stream()
+                .filter(component -> component.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no component '" + name + "'"));
+    }
+
+    private @Nullable Object valueAt(Document document, List<String> names) {
+        List<Document> documents = List.of(document);
+        Component component = named(names.get(0));
+        Object value = component.read(documents, history.usesLatestNames(documents), 1);
+        for (int depth = 1; depth < names.size(); depth++) {
+            Policy<?> inner = component.nested();
+            Object record = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+            record = record == null ? inner.absent(depth + 1) : record;
+            component = inner.named(names.get(depth));
+            value = record instanceof Refused refused
+                    ? ((List<?>) refused.content()).get(inner.components.indexOf(component))
+                    : component.get(record);
+        }
+        return Refused.contentOf(value);
     }
 
     /* without a document, returns the record for a document without fields */

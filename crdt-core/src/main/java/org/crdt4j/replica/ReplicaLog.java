@@ -357,6 +357,13 @@ public final class ReplicaLog {
         return atomically(() -> uploads.ofState(state.received().complete(seen), maxBytes, most));
     }
 
+    /** Like {@link #upload}, but no changes are joined, so that a server can refuse single ones. Empty if they are known only as a state. */
+    @InternalApi
+    public List<byte[]> uploadAsMade(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
+        int most = largestPart(maxBytes, wholeBytes);
+        return atomically(() -> uploads.asMade(state.received().complete(seen), maxBytes, most, stored));
+    }
+
     private int largestPart(int maxBytes, int wholeBytes) {
         if (maxBytes < LEAST_PART_BYTES) {
             throw new IllegalArgumentException("a part needs at least " + LEAST_PART_BYTES + " bytes: " + maxBytes);

@@ -4,6 +4,7 @@ package org.crdt4j.replica;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
@@ -68,9 +69,14 @@ public final class Withdrawal {
                         plan.replacements()));
     }
 
-    /** Returns messages in which each push has given way to the last of some replacements that has its numbers. */
-    public List<byte[]> replace(List<byte[]> messages, List<byte[]> replacements) {
-        return replacements.isEmpty() ? messages : withdrawing.replace(messages, replacements);
+    /** Returns a function that puts into messages, in the place of each push, the last of some replacements that has its numbers. */
+    public UnaryOperator<List<byte[]>> replacing(List<byte[]> replacements) {
+        return replacements.isEmpty() ? UnaryOperator.identity() : withdrawing.replacing(replacements);
+    }
+
+    /** Returns pushes in a form that a replica applies although it lacks the other events between them. */
+    public List<byte[]> alone(List<byte[]> pushes) {
+        return withdrawing.alone(pushes);
     }
 
     /**
@@ -88,7 +94,7 @@ public final class Withdrawal {
             names.forEach(name -> state.objects().named(name).stream()
                     .filter(ObjectEntry::isReadable)
                     .forEach(entry -> empty.objects.know(entry.type())));
-            replace(log, replacements).forEach(ReplicaLog.of(empty)::replayOne);
+            replacing(replacements).apply(log).forEach(ReplicaLog.of(empty)::replayOne);
             if (!empty.version().covers(replica.version())) {
                 throw new IllegalStateException("the log of '" + replica.name() + "' lacks some of its changes");
             }

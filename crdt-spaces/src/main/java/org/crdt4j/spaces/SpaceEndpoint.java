@@ -5,6 +5,8 @@ import java.security.Principal;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -20,6 +22,9 @@ import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Authenticator;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
+import org.crdt4j.spaces.sync.Upload;
+import org.crdt4j.spaces.sync.UploadRule;
+import org.crdt4j.spaces.sync.Verdict;
 
 /**
  * Serves spaces to {@linkplain SpacesBuilder#server clients}. Give it to the embedded server or to a {@link
@@ -123,6 +128,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         private final Engine engine;
         private final Authenticator<U> users;
         private final BiFunction<? super U, String, Access> access;
+        private final List<UploadRule<? super U>> uploadRules = new ArrayList<>();
         private Function<? super U, String> names = Builder::nameOf;
         private @Nullable Function<? super U, ? extends Collection<String>> lists;
         private InstantSource clock = InstantSource.system();
@@ -171,6 +177,22 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         public Builder<U> spacesOf(Function<? super U, ? extends Collection<String>> list) {
             lists = Objects.requireNonNull(list, "list");
             return this;
+        }
+
+        /** Adds a rule for the content of uploads. The rules are asked in the order in which they were added, and the first refusal counts. */
+        public Builder<U> rule(UploadRule<? super U> rule) {
+            uploadRules.add(Objects.requireNonNull(rule, "rule"));
+            return this;
+        }
+
+        private static <U> Verdict firstRefusal(List<UploadRule<? super U>> rules, U user, Upload upload) {
+            for (UploadRule<? super U> rule : rules) {
+                Verdict verdict = Objects.requireNonNull(rule.check(user, upload), "the verdict of a rule");
+                if (verdict.refusal().isPresent()) {
+                    return verdict;
+                }
+            }
+            return Verdict.accept();
         }
 
         /** Sets how often the token and the access of each client are checked without a cause; every minute by default. */
@@ -243,12 +265,14 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         public SpaceEndpoint build() {
             Function<? super U, String> name = names;
             Function<? super U, ? extends Collection<String>> list = lists;
+            List<UploadRule<? super U>> checks = List.copyOf(uploadRules);
             Rules rules = new Rules(
                     (token, handshake) -> users.authenticate(token, handshake)
                             .map(user -> new Rules.User(
                                     Store.checkName(name.apply(user)),
                                     space -> access.apply(user, space),
-                                    list == null ? null : () -> list.apply(user))),
+                                    list == null ? null : () -> list.apply(user),
+                                    checks.isEmpty() ? null : upload -> firstRefusal(checks, user, upload))),
                     clock,
                     ticks(engine.settings.poll()),
                     ticks(recheck),

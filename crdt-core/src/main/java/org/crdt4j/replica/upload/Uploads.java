@@ -57,18 +57,28 @@ public final class Uploads {
      * @param stored supplies earlier messages of this replica, in the order in which they were applied
      */
     public List<byte[]> since(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
-        CausalContext missing = CausalContext.of(state.version()).minus(CausalContext.of(seen));
-        if (missing.isEmpty()) {
+        if (seen.covers(state.version())) {
             return List.of();
         }
+        List<Message.AnyPush> pushes = missingPushes(seen, wholeBytes, stored);
+        return pushes.isEmpty()
+                ? ofState(seen, maxBytes, wholeBytes)
+                : messages(new PushJoin(state.codec(), unreadable.types()).join(pushes, maxBytes), maxBytes);
+    }
+
+    /** Like {@link #since}, but each change stays a push of its own. Returns nothing if the changes are known only as a state. */
+    public List<byte[]> asMade(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
+        return seen.covers(state.version()) ? List.of() : messages(missingPushes(seen, wholeBytes, stored), maxBytes);
+    }
+
+    /* returns none unless all are known, and a server can take them */
+    private List<Message.AnyPush> missingPushes(VersionVector seen, int wholeBytes, Supplier<List<byte[]>> stored) {
+        CausalContext missing = CausalContext.of(state.version()).minus(CausalContext.of(seen));
         List<Message.AnyPush> pushes = state.history().recent().find(missing);
         if (pushes.isEmpty()) {
             pushes = storedPushes(stored.get(), seen);
         }
-        if (!pushes.isEmpty() && pushes.stream().allMatch(push -> isAcceptable(push, wholeBytes))) {
-            return messages(new PushJoin(state.codec(), unreadable.types()).join(pushes, maxBytes), maxBytes);
-        }
-        return ofState(seen, maxBytes, wholeBytes);
+        return pushes.stream().allMatch(push -> isAcceptable(push, wholeBytes)) ? pushes : List.of();
     }
 
     /**

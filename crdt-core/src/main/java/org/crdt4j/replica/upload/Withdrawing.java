@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
@@ -169,12 +170,16 @@ public final class Withdrawing {
         return PushJoin.push(push.origin(), push.first(), push.last(), parts);
     }
 
-    /** Returns messages in which each push has given way to the last of some replacements that has its numbers. */
-    public List<byte[]> replace(List<byte[]> messages, List<byte[]> replacements) {
+    /** Returns a function that puts into messages, in the place of each push, the last of some replacements that has its numbers. */
+    public UnaryOperator<List<byte[]>> replacing(List<byte[]> replacements) {
         Map<Dot, Message.AnyPush> byLastEvent = new HashMap<>();
         for (byte[] bytes : replacements) {
             PushJoin.pushesIn(decode(bytes)).forEach(push -> byLastEvent.put(lastEventOf(push), push));
         }
+        return messages -> replace(messages, byLastEvent);
+    }
+
+    private List<byte[]> replace(List<byte[]> messages, Map<Dot, Message.AnyPush> byLastEvent) {
         List<byte[]> result = new ArrayList<>();
         for (byte[] bytes : messages) {
             List<Message.AnyPush> pushes = PushJoin.pushesIn(decode(bytes));
@@ -198,6 +203,20 @@ public final class Withdrawing {
                 .flatMap(push -> push.parts().stream())
                 .map(part -> part.row().name())
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns pushes in a form that a replica applies although it lacks the other events between them. */
+    public List<byte[]> alone(List<byte[]> messages) {
+        return messages.stream()
+                .flatMap(bytes -> PushJoin.pushesIn(decode(bytes)).stream())
+                .map(push -> encode(PushJoin.push(
+                        push.origin(),
+                        push.first(),
+                        push.last(),
+                        push.parts().stream()
+                                .map(part -> new Message.Part(0, part.last(), part.row()))
+                                .toList())))
+                .toList();
     }
 
     private static Dot lastEventOf(Message.AnyPush push) {

@@ -77,6 +77,8 @@ public final class Unconfirmed {
     private volatile long bytes;
     private volatile long foldAt = FOLD_BYTES;
 
+    private volatile long foldBytes = FOLD_BYTES;
+
     @GuardedBy("this")
     private final ArrayList<Numbered> changes = new ArrayList<>(0);
 
@@ -99,6 +101,12 @@ public final class Unconfirmed {
         this.changed = changed;
         this.edited = edited;
         this.confirmations = new Confirmations(0, callbacks);
+    }
+
+    /** Sets the size up to which local events wait as they were made. It must be called before the first change. */
+    public synchronized void foldAbove(long size) {
+        foldBytes = size;
+        setSize(bytes, size);
     }
 
     /** Begins to take the local events of the replica. */
@@ -202,7 +210,7 @@ public final class Unconfirmed {
         setSize(bytes + size, foldAt);
         if (change.origin != null) {
             own(change.origin);
-            if (change.run.author != null && size > FOLD_BYTES / 2) {
+            if (change.run.author != null && size > foldBytes / 2) {
                 setSize(bytes, foldAt + size); // a fold would not shorten it, and might lose its author
             }
         }
@@ -241,7 +249,7 @@ public final class Unconfirmed {
                 add(new Change(identity, lastEvent, new Run(author, messages)));
             }
             long size = count();
-            setSize(size, FOLD_BYTES + 2 * size);
+            setSize(size, foldBytes + 2 * size);
             needsFold = false;
         }
         heldBack.clear();
@@ -313,7 +321,7 @@ public final class Unconfirmed {
             setStored(batch.lastOrigin, batch.lastEvent);
         }
         changes.removeIf(each -> each.number <= batch.number);
-        setSize(count(), changes.isEmpty() ? FOLD_BYTES : foldAt);
+        setSize(count(), changes.isEmpty() ? foldBytes : foldAt);
         if (changes.isEmpty()) {
             changes.trimToSize();
         }

@@ -15,6 +15,7 @@ import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.loaded.Caller;
+import org.crdt4j.spaces.loaded.DeviceLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
@@ -153,11 +154,10 @@ public final class SpaceHost implements Archive.Host {
         }
     }
 
-    /** Returns the messages of a log after its snapshot. */
+    /** Returns the messages of a loaded space after its snapshot, with those that are not stored yet and without withdrawn content. */
     public List<byte[]> storedMessages(String space) {
-        return store.read(space, 0).entries().stream()
-                .flatMap(entry -> Entries.unpack(entry.data()).stream())
-                .toList();
+        LoadedSpace loaded = spaces.cache.peek(space);
+        return loaded == null ? List.of() : new DeviceLog(store, loaded).changes();
     }
 
     /** Writes marks in one commit. */

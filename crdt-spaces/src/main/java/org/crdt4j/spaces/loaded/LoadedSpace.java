@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -36,6 +37,7 @@ import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.log.LogTail;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Head;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +76,9 @@ public final class LoadedSpace extends Cached {
 
     /** Whether a bounded counter had rights of an identity that a restore has ended, when that was last checked. */
     public volatile boolean hasStrandedRights;
+
+    /** Counts the uploads that a rule has accepted. It grows under the lock of the replica. */
+    public final AtomicLong checkedUploads = new AtomicLong();
 
     final Unconfirmed unconfirmed;
 
@@ -149,6 +154,9 @@ public final class LoadedSpace extends Cached {
         replica = wiring.replica(name).open();
         replica.listenerCalls().forPeersBy(calls);
         unconfirmed = new Unconfirmed(replica, () -> changed.accept(this), this::edited, callbacks);
+        if (settings.isClient()) {
+            unconfirmed.foldAbove(DeviceLog.UNSENT_BYTES);
+        }
     }
 
     /**
@@ -505,6 +513,29 @@ public final class LoadedSpace extends Cached {
         unconfirmed.confirm(batch);
         account();
         return follows;
+    }
+
+    /** Asks for a snapshot that was put off because the space had unsent changes. */
+    public void allSent() {
+        synchronized (this) {
+            tail.askAgain();
+        }
+        snapshotIfDue();
+    }
+
+    /** Returns the messages of a run as they are stored. A device keeps its changes apart, so that it can withdraw single ones. */
+    List<byte[]> toStore(List<byte[]> run) {
+        return settings.isClient() ? run : ReplicaLog.of(replica).join(run);
+    }
+
+    /** Takes out the events that another program has withdrawn from the store of this device. */
+    void followWithdrawals(LogRead read, Store store) {
+        if (settings.isClient() && read.hasReplacements() && !isStale()) {
+            ReplicaLog.of(replica).atomically(() -> {
+                new DeviceLog(store, this).rewind(settings);
+                return true;
+            });
+        }
     }
 
     private void snapshotIfDue() {

@@ -108,6 +108,7 @@ public final class Reader {
         } else {
             loaded.take(read, hints);
         }
+        loaded.followWithdrawals(read, store);
         return !loaded.isStale();
     }
 }

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Replay;
@@ -270,7 +269,7 @@ public final class Writer implements Runnable {
         List<Store.Change> changes = new ArrayList<>(1);
         long bytes = 0;
         for (Unconfirmed.Run run : batch.runs()) {
-            List<byte[]> joined = ReplicaLog.of(loaded.replica()).join(run.messages());
+            List<byte[]> joined = loaded.toStore(run.messages());
             bytes += Replay.size(joined);
             String author = Objects.requireNonNullElse(run.author(), processName);
             changes.add(new Store.Change(author, Entries.pack(joined)));

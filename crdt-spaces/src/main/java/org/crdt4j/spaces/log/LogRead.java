@@ -3,11 +3,13 @@ package org.crdt4j.spaces.log;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.Withdrawal;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,9 @@ public final class LogRead {
      */
     public record Refused(long after, String reason) {}
 
+    /** The author of an entry in the log of a device whose messages take the place of earlier ones with the same event numbers. */
+    public static final String REPLACEMENTS = "$withdrawn";
+
     private record Part(long after, List<byte[]> messages) {}
 
     public final Store.Head head;
@@ -34,6 +39,7 @@ public final class LogRead {
     public long lastMillis;
 
     private final List<Part> parts = new ArrayList<>();
+    private final List<byte[]> replacements = new ArrayList<>(0);
 
     /**
      * Reads what follows a position.
@@ -56,6 +62,9 @@ public final class LogRead {
         }
         for (Store.Entry entry : log.entries()) {
             changeBytes += add(space, position, entry.data());
+            if (entry.author().equals(REPLACEMENTS)) {
+                replacements.addAll(parts.get(parts.size() - 1).messages);
+            }
             position = entry.position();
             lastMillis = entry.time().toEpochMilli();
         }
@@ -102,10 +111,17 @@ public final class LogRead {
         return last;
     }
 
+    /** Whether a device has withdrawn events in these entries. */
+    public boolean hasReplacements() {
+        return !replacements.isEmpty();
+    }
+
     /** Applies all that a replica takes; returns null if that is everything. */
     public @Nullable Refused applyTo(Replica replica) {
         List<Part> left = new ArrayList<>(0);
-        for (Part part : parts) {
+        UnaryOperator<List<byte[]>> replacing = Withdrawal.of(replica).replacing(replacements);
+        for (Part written : parts) {
+            Part part = new Part(written.after, replacing.apply(written.messages));
             if (Replay.apply(replica, part.messages) != null) {
                 left.add(part);
             }

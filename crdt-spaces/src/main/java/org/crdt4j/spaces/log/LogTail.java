@@ -36,6 +36,11 @@ public final class LogTail {
         askedAt = 0;
     }
 
+    /** Lets {@link #takeDue} return true again, after a snapshot was put off. */
+    public void askAgain() {
+        askedAt = 0;
+    }
+
     /** Returns true once when the tail has become long. */
     public boolean takeDue() {
         boolean isDue = weight > Math.max(2 * askedAt, longest(snapshotBytes));

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * release 0.3.0 with {@link Frame.Tags}. Unknown bits are ignored.
  */
 public enum Capability {
+    /** The server may send {@link Frame.Refused}, and takes {@link Frame.BringsBack}. It offers this only if it has a rule for uploads. */
+    RULE(20),
+
     /** The server may send {@link Frame.Reason}. */
     REASONS(0),
 

@@ -4,6 +4,7 @@ package org.crdt4j.spaces.protocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
@@ -156,6 +157,15 @@ public sealed interface Frame {
         /** It has refused the upload for its times, and has sent its own. */
         TOO_EARLY
     }
+
+    /** Precedes a {@link State} that refuses an upload, and names the events that the application's rule does not accept. There is at least one. */
+    record Refused(String space, List<RefusedEvents> changes) implements Frame {}
+
+    /** A change, or several that depend on each other, and the reason of the application. */
+    record RefusedEvents(CausalContext events, String reason) {}
+
+    /** Precedes a {@link Sync} whose upload has only what the server has lost, although some of that may have new event numbers. */
+    record BringsBack(String space) implements Frame {}
 
     /** The next bytes of the changes of a {@link State}. */
     record More(String space, byte[] data) implements Frame {}

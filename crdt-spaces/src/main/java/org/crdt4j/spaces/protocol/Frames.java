@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.crdt4j.codec.ClassLayouts;
+import org.crdt4j.replica.UploadReview;
 import org.crdt4j.spaces.sync.SyncReason;
 
 /** The bytes of frames: one for the kind, then the fields. */
@@ -34,6 +35,9 @@ public final class Frames {
     private static final int LISTED = 84;
     private static final int CLASSES = 100;
 
+    private static final int BRINGS_BACK = 20;
+    private static final int REFUSED = 90;
+
     private static final int FRESH = 1;
     private static final int WITH_SIGNED_VERSION = 2;
     private static final int MAX_REASON_BYTES = 4 << 10;
@@ -59,6 +63,8 @@ public final class Frames {
             out.count(LEAVE).text(leave.space());
         } else if (frame instanceof Frame.ListSpaces request) {
             out.count(LIST_SPACES).count(request.number()).number(request.digest());
+        } else if (frame instanceof Frame.BringsBack lost) {
+            out.count(BRINGS_BACK).text(lost.space());
         } else if (frame instanceof Frame.Here here) {
             out.count(HERE).text(here.space()).presence(here.state());
         } else {
@@ -85,6 +91,9 @@ public final class Frames {
         } else if (frame instanceof Frame.Reason explained) {
             SyncReason reason = explained.reason();
             out.count(REASON).text(explained.space()).reason(new SyncReason(reason.kind(), cut(reason.message())));
+        } else if (frame instanceof Frame.Refused refused) {
+            out.count(REFUSED).text(refused.space()).count(refused.changes().size());
+            refused.changes().forEach(change -> out.events(change.events()).text(cut(change.reason())));
         } else if (frame instanceof Frame.Time time) {
             out.count(TIME).number(time.millis());
         } else if (frame instanceof Frame.Classes classes) {
@@ -140,6 +149,8 @@ public final class Frames {
             case WELCOME -> new Frame.Welcome(in.count(Integer.MAX_VALUE), in.number());
             case OFFER -> new Frame.Offer(Capability.fromBits(in.number()), in.name());
             case REASON -> new Frame.Reason(in.name(), in.reason(MAX_REASON_BYTES));
+            case BRINGS_BACK -> new Frame.BringsBack(in.name());
+            case REFUSED -> readRefused(in);
             case TIME -> new Frame.Time(in.number());
             case CLASSES -> new Frame.Classes(ClassLayouts.parse(in.rest()));
             case RENEW -> new Frame.Renew();
@@ -186,6 +197,18 @@ public final class Frames {
             keys.add(new Block.Key(in.number(), in.number()));
         }
         return new Frame.Held(keys);
+    }
+
+    private static Frame readRefused(Input in) {
+        String space = in.name();
+        List<Frame.RefusedEvents> changes = new ArrayList<>();
+        for (int left = in.count(UploadReview.MAX_REFUSALS); left > 0; left--) {
+            changes.add(new Frame.RefusedEvents(in.events(), in.text(MAX_REASON_BYTES)));
+        }
+        if (changes.isEmpty()) {
+            throw Input.damaged("a refusal of nothing");
+        }
+        return new Frame.Refused(space, changes);
     }
 
     private static Frame readTags(Input in) {

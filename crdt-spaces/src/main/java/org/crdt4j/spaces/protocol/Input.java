@@ -8,6 +8,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
@@ -100,6 +103,20 @@ public final class Input {
                 .findAny()
                 .orElse(SyncReason.Kind.OTHER);
         return new SyncReason(kind, text(mostBytes));
+    }
+
+    CausalContext events() {
+        MutableCausalContext events = new MutableCausalContext();
+        for (long left = count(); left > 0; left--) {
+            ReplicaId origin = new ReplicaId(number(), count(Integer.MAX_VALUE));
+            long first = count();
+            long last = count();
+            if (first < 1 || last < first) {
+                throw damaged("an empty range of events");
+            }
+            events.addInterval(origin, first, last);
+        }
+        return events.snapshot();
     }
 
     List<Long> numbers(int most) {

@@ -9,6 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,15 @@ public final class Output {
     /** Writes a reason: the name of its kind, and its message. */
     public Output reason(SyncReason reason) {
         return text(reason.kind().name()).text(reason.message());
+    }
+
+    Output events(CausalContext events) {
+        int[] intervals = {0};
+        events.forEachInterval((origin, first, last) -> intervals[0]++);
+        count(intervals[0]);
+        events.forEachInterval((origin, first, last) ->
+                number(origin.id()).count(origin.incarnation()).count(first).count(last));
+        return this;
     }
 
     Output numbers(List<Long> numbers) {

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -18,6 +19,7 @@ import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.protocol.Changes;
+import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.protocol.VersionDiff;
@@ -25,6 +27,8 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReason.Kind;
+import org.crdt4j.spaces.sync.Upload;
+import org.crdt4j.spaces.sync.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /** One request for a space: it takes the upload, and then makes the reply. The queue of the session owns it. */
@@ -78,6 +82,7 @@ final class Exchange {
     private final Watch watch;
     private final Session session;
     private final String space;
+    private final boolean bringsBackOnly;
 
     /* of the client's data; -1 if it has none of the server's */
     private int generation;
@@ -93,6 +98,7 @@ final class Exchange {
         this.watch = watch;
         session = watch.session;
         space = watch.space;
+        bringsBackOnly = session.takeBringsBack(space);
     }
 
     /** Takes a request, and returns a future that completes when its upload is stored. */
@@ -183,11 +189,35 @@ final class Exchange {
                     : ReplicaLog.of(loaded.replica()).lastEventsIn(List.of(upload));
             Predicate<ReplicaId> writers = writers(version, vouched, reach);
             checkRoom(loaded, upload, writers);
-            loaded.accept(session.user().name(), upload, writers);
+            Function<Upload, Verdict> rule = session.user().rule();
+            if (rule == null) {
+                loaded.accept(session.user().name(), upload, writers);
+            } else if (!isAccepted(new RuleCheck(hub, session.user().name(), rule, loaded)
+                    .accept(upload, writers, broughtBack(version, vouched, reach)))) {
+                return;
+            }
             afterUpload = loaded.replica().version();
         } catch (CrdtException | IllegalArgumentException failure) {
             refuse(new SyncReason(kindOf(failure), String.valueOf(failure.getMessage())));
         }
+    }
+
+    /* A server has accepted the signed events before. A state has their removals under new numbers, which only the client can tell from its
+     * user's changes. Its word gives it no more than it has anyway, since no server can check the content of lost events. */
+    private VersionVector broughtBack(VersionVector version, VersionVector vouched, VersionVector reach) {
+        boolean hasLostEvents = reach.origins().stream()
+                .anyMatch(origin -> version.get(origin) < Math.min(reach.get(origin), vouched.get(origin)));
+        return bringsBackOnly && hasLostEvents ? reach : vouched;
+    }
+
+    private boolean isAccepted(List<Frame.RefusedEvents> refused) {
+        if (!refused.isEmpty()) {
+            refuse(new SyncReason(Kind.RULE, refused.get(0).reason()));
+            if (session.supports(Capability.RULE)) {
+                session.send(new Frame.Refused(space, refused));
+            }
+        }
+        return refused.isEmpty();
     }
 
     private void checkRoom(LoadedSpace loaded, byte[] upload, Predicate<ReplicaId> writers) {

@@ -7,6 +7,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Authenticator;
+import org.crdt4j.spaces.sync.Upload;
+import org.crdt4j.spaces.sync.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +44,11 @@ public record Rules(
      * @param name for the history and for presence
      * @param access by the name of a space
      * @param spaces lists the spaces of the user; null if the application does not list them
+     * @param rule judges the uploads of the user; null if the endpoint has no rule
      */
     public record User(
             String name,
             Function<String, Access> access,
-            @Nullable Supplier<? extends Collection<String>> spaces) {}
+            @Nullable Supplier<? extends Collection<String>> spaces,
+            @Nullable Function<Upload, Verdict> rule) {}
 }

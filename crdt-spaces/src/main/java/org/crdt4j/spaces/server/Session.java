@@ -65,6 +65,9 @@ final class Session implements QueuedSession {
     /* null until the client has announced them; a client of release 0.3.0 never does */
     private @Nullable Set<Capability> capabilities;
     private ClassLayouts describedClasses = ClassLayouts.NONE;
+
+    /* the space for which the client has announced that its next upload has only what the server has lost */
+    private @Nullable String bringsBack;
     private long recheckAt;
     private long beatAt;
 
@@ -132,7 +135,7 @@ final class Session implements QueuedSession {
         } else if (announced != null) {
             capabilities = announced;
             describeClasses(hub.spaces.classes()::lastKnown);
-            send(new Frame.Offer(Capability.all(), user().name()));
+            send(new Frame.Offer(offered(), user().name()));
         } else if (frame instanceof Frame.Token renewed && tokenDueAt != 0) {
             logIn(renewed.token());
         } else if (frame instanceof Frame.Sync sync) {
@@ -151,6 +154,8 @@ final class Session implements QueuedSession {
             watches.visit(here);
         } else if (frame instanceof Frame.Held held) {
             requests.expect(held);
+        } else if (frame instanceof Frame.BringsBack lost) {
+            bringsBack = lost.space();
         } else if (frame instanceof Frame.Leave leave) {
             watches.leave(leave.space());
         } else {
@@ -198,6 +203,21 @@ final class Session implements QueuedSession {
             tokenDueAt = hub.now() + TOKEN_TICKS;
             send(new Frame.Renew());
         });
+    }
+
+    private Set<Capability> offered() {
+        Set<Capability> offered = Capability.all();
+        if (user().rule() == null) {
+            offered.remove(Capability.RULE);
+        }
+        return offered;
+    }
+
+    /** Returns whether the client has announced that the request which has just come has only what the server has lost. */
+    boolean takeBringsBack(String space) {
+        boolean isAnnounced = space.equals(bringsBack);
+        bringsBack = null;
+        return isAnnounced;
     }
 
     /** Whether the client has announced a capability. It does so before its first request. */

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.Withdrawal;
+import org.crdt4j.spaces.cache.Unconfirmed;
+import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All messages of a space on a device, including those that are not stored yet. It lets the client withdraw events that a server has refused.
+ * The caller holds the lock of the space's replica while it creates and uses an instance.
+ */
+public final class DeviceLog {
+
+    /** Up to this size a device keeps its unsent changes as they were made, so that it can withdraw single ones. */
+    public static final long UNSENT_BYTES = 16 << 20;
+
+    private final LoadedSpace loaded;
+    private final Withdrawal withdrawal;
+    private final List<byte[]> snapshot;
+    private final List<byte[]> changes = new ArrayList<>();
+    private final List<byte[]> replacements = new ArrayList<>();
+
+    public DeviceLog(Store store, LoadedSpace loaded) {
+        this.loaded = loaded;
+        withdrawal = Withdrawal.of(loaded.replica());
+        Unconfirmed.Batch open = loaded.unconfirmed.batch(); // first, since it may be stored meanwhile
+        Store.Log log = store.read(loaded.name(), 0);
+        Store.Snapshot state = log.snapshot();
+        snapshot = state == null ? List.of() : Entries.unpack(state.data());
+        log.entries().forEach(entry -> add(entry.author(), Entries.unpack(entry.data())));
+        if (open != null) {
+            open.runs().forEach(run -> add(run.author(), run.messages()));
+        }
+    }
+
+    private void add(@Nullable String author, List<byte[]> messages) {
+        (LogRead.REPLACEMENTS.equals(author) ? replacements : changes).addAll(messages);
+    }
+
+    /** Returns the messages after the snapshot, without the content of withdrawn events. */
+    public List<byte[]> changes() {
+        return withdrawal.replacing(replacements).apply(changes);
+    }
+
+    private List<byte[]> asWritten() {
+        return Stream.concat(snapshot.stream(), changes.stream()).toList();
+    }
+
+    /** Finds the pushes of some refused events and of those that depend on them; empty if the log no longer has the unsent ones singly. */
+    public Optional<Withdrawal.Plan> plan(CausalContext unsent, List<CausalContext> refused) {
+        return withdrawal.plan(withdrawal.replacing(replacements).apply(asWritten()), unsent, refused);
+    }
+
+    /** Takes the events of a plan out of the space, and has the store record that. */
+    public void withdraw(Withdrawal.Plan plan, Settings settings) {
+        replacements.addAll(plan.replacements());
+        long unused = loaded.unconfirmed.receive(LogRead.REPLACEMENTS, log -> {
+            rewind(settings);
+            log.addAll(plan.replacements());
+        });
+    }
+
+    /** Takes all events that the log has replacements for out of the space. */
+    void rewind(Settings settings) {
+        try (Replica empty = settings.replica(loaded.name()).open()) {
+            withdrawal.apply(asWritten(), replacements, empty);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.server;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.replica.ObjectChange;
+import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.UploadReview;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.sync.Upload;
+import org.crdt4j.spaces.sync.Verdict;
+import org.crdt4j.spaces.threads.ApplicationCode;
+
+/**
+ * Applies an upload if the application's rule accepts it. The rule runs under no lock, so the space may change meanwhile. If that concerns an
+ * object that the rule has used, it is asked again.
+ */
+final class RuleCheck {
+
+    /* Code of the server may change an object all the time. After this many attempts its changes count as concurrent ones, like those of
+     * another server. An upload that this server has taken in the meantime always counts, and some client always gets through. */
+    private static final int ATTEMPTS_AGAINST_SERVER = 3;
+    private static final int MAX_ATTEMPTS = 32;
+
+    private static final int MAX_REASON_LENGTH = 1_000;
+
+    private final Hub hub;
+    private final String author;
+    private final Function<Upload, Verdict> rule;
+    private final LoadedSpace loaded;
+
+    RuleCheck(Hub hub, String author, Function<Upload, Verdict> rule, LoadedSpace loaded) {
+        this.hub = hub;
+        this.author = author;
+        this.rule = rule;
+        this.loaded = loaded;
+    }
+
+    /**
+     * Applies an upload completely or not at all.
+     *
+     * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
+     * @return what the rule has refused; empty if the upload was applied
+     * @throws Exchange.Decline if the rule has failed
+     */
+    List<Frame.RefusedEvents> accept(byte[] upload, Predicate<ReplicaId> writers, VersionVector confirmed) {
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+            long uploadsBefore = loaded.checkedUploads.get();
+            boolean mayIgnoreServer = attempt >= ATTEMPTS_AGAINST_SERVER;
+            BooleanSupplier standsAnyway = () -> mayIgnoreServer && loaded.checkedUploads.get() == uploadsBefore;
+            UploadReview review = UploadReview.begin(loaded.replica(), upload, writers, confirmed);
+            Map<CausalContext, String> refused = review.ask(this::ask);
+            if (refused.isEmpty()) {
+                if (review.apply(accepted -> store(accepted, writers), standsAnyway)) {
+                    return List.of();
+                }
+            } else if (review.isCurrent() || standsAnyway.getAsBoolean()) {
+                return refused.entrySet().stream()
+                        .map(each -> new Frame.RefusedEvents(each.getKey(), each.getValue()))
+                        .toList();
+            }
+        }
+        throw Exchange.Decline.later(
+                SyncReason.Kind.SERVER_CANNOT_STORE, "other clients keep changing what the rule of the server checks");
+    }
+
+    private void store(byte[] accepted, Predicate<ReplicaId> writers) {
+        loaded.checkedUploads.incrementAndGet();
+        loaded.accept(author, accepted, writers);
+    }
+
+    private Optional<String> ask(UploadReview.Proposal proposal) {
+        try {
+            return ApplicationCode.call(() -> rule.apply(new Shown(loaded.name(), proposal)))
+                    .refusal()
+                    .map(RuleCheck::cut);
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError failure) {
+            hub.failed("the rule for uploads has failed for space '" + loaded.name() + "'", failure);
+            throw Exchange.Decline.later(SyncReason.Kind.RULE, "the rule of the server cannot decide now");
+        }
+    }
+
+    private static String cut(String reason) {
+        return reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
+    }
+
+    private static final class Shown implements Upload {
+
+        private final String space;
+        private final UploadReview.Proposal proposal;
+        private final Map<String, Set<String>> types;
+
+        Shown(String space, UploadReview.Proposal proposal) {
+            this.space = space;
+            this.proposal = proposal;
+            types = proposal.types();
+        }
+
+        @Override
+        public String space() {
+            return space;
+        }
+
+        @Override
+        public List<ObjectChange<?>> changes() {
+            return proposal.changes();
+        }
+
+        @Override
+        public Set<String> names() {
+            return Collections.unmodifiableSet(types.keySet());
+        }
+
+        @Override
+        public boolean hasType(String name, CrdtType<?, ?, ?> type) {
+            return Set.of(type.name()).equals(types.get(name));
+        }
+
+        @Override
+        public ReplicaObjects before() {
+            return proposal.objects(false);
+        }
+
+        @Override
+        public ReplicaObjects after() {
+            return proposal.objects(true);
+        }
+
+        @Override
+        public List<String> namesBefore(String prefix) {
+            return proposal.names(prefix, false);
+        }
+
+        @Override
+        public List<String> namesAfter(String prefix) {
+            return proposal.names(prefix, true);
+        }
+
+        @Override
+        public String toString() {
+            return "an upload of " + names() + " to space '" + space + "'";
+        }
+    }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+import java.util.Objects;
+import java.util.Optional;
+import org.crdt4j.document.Document;
+import org.crdt4j.document.Policy;
+import org.crdt4j.replica.ReplicaObjects;
+
+/** Refuses objects with a prefix that cannot be read as documents of a record. Immutable. */
+final class DocumentsRule<U> implements UploadRule<U> {
+
+    private final String prefix;
+    private final Class<? extends Record> type;
+
+    DocumentsRule(String prefix, Class<? extends Record> type) {
+        this.prefix = Objects.requireNonNull(prefix, "prefix");
+        this.type = type;
+        Policy<?> unused = Policy.of(type); // a record that cannot be used fails when the server starts
+    }
+
+    @Override
+    public Verdict check(U user, Upload upload) {
+        for (String name : upload.names()) {
+            if (!name.startsWith(prefix)) {
+                continue;
+            } else if (!upload.hasType(name, Document.type())) {
+                return Verdict.refuse("'" + name + "' must be a document");
+            }
+            /* A fault that the document already has is not that of this change. */
+            Optional<String> fault = faultOf(upload.after(), name);
+            if (fault.isPresent() && !fault.equals(faultOf(upload.before(), name))) {
+                return Verdict.refuse("'" + name + "' is not a valid " + type.getSimpleName() + ": " + fault.get());
+            }
+        }
+        return Verdict.accept();
+    }
+
+    private Optional<String> faultOf(ReplicaObjects objects, String name) {
+        try {
+            Optional<?> unused = objects.document(name).find(type);
+            return Optional.empty();
+        } catch (RuntimeException unreadable) { // the constructor of the record may throw anything
+            Throwable cause = Objects.requireNonNullElse(unreadable.getCause(), unreadable);
+            return Optional.of(Objects.requireNonNullElse(cause.getMessage(), String.valueOf(unreadable.getMessage())));
+        }
+    }
+}
