@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Capability {
     /** The server may send {@link Frame.Refused}, and takes {@link Frame.BringsBack}. It offers this only if it has a rule for uploads. */
-    RULE(20),
+    RULE(21),
 
     /** The server may send {@link Frame.Reason}. */
     REASONS(0),

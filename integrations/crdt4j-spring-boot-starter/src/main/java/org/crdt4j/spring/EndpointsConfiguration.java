@@ -8,9 +8,11 @@ import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.servlet.SocketServlet;
 import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.sync.UploadRule;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -36,7 +38,8 @@ class EndpointsConfiguration {
         @Bean
         @ConditionalOnMissingBean
         SpaceEndpoint crdt4jSpaceEndpoint(
-                @Nullable Spaces spaces, @Nullable SpaceAccess access, @Nullable UserSpaces lists) {
+                @Nullable Spaces spaces, @Nullable SpaceAccess access, @Nullable UserSpaces lists,
+                ObjectProvider<UploadRule<? super Principal>> uploadRules) {
             SpaceAccess rules =
                     required(access, CLIENTS + " needs a SpaceAccess bean, which says who may use which space");
             SpaceEndpoint.Builder<Principal> endpoint = SpaceEndpoint.builder(
@@ -44,6 +47,7 @@ class EndpointsConfiguration {
             if (lists != null) {
                 endpoint.spacesOf(lists::of);
             }
+            uploadRules.orderedStream().forEach(endpoint::rule);
             return endpoint.build();
         }
     }
