@@ -87,7 +87,7 @@ final class Engine {
         host = new SpaceHost(
                 settings, store, leases, spaces, threads, new Signals(store, threads.readers, diagnostics));
         archive = new Archive(host, settings.history());
-        snapshots = new Snapshots(settings, store, spaces, archive, threads.snapshots, diagnostics);
+        snapshots = new Snapshots(settings, store, spaces, archive, this::hasUnsent, threads.snapshots, diagnostics);
         upkeep = new Upkeep(settings, spaces, threads.timer, threads.readers, diagnostics);
         strandedRights = new StrandedRights(settings, store, diagnostics);
         rights = new RightsFetcher(settings, store, leases, spaces, strandedRights, threads.readers, diagnostics);
@@ -98,6 +98,10 @@ final class Engine {
             device = new Device(store, server.network.clock());
             client = new Client(host, device, server.network, server.tokens, threads.client, threads.callbacks);
         }
+    }
+
+    private boolean hasUnsent(String space) {
+        return client != null && client.hasUnsent(space);
     }
 
     void start() {

@@ -4,8 +4,8 @@ package org.crdt4j.spaces;
 import java.security.Principal;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,10 +21,10 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Authenticator;
 import org.crdt4j.spaces.sync.SyncReason;
-import org.jspecify.annotations.Nullable;
 import org.crdt4j.spaces.sync.Upload;
 import org.crdt4j.spaces.sync.UploadRule;
 import org.crdt4j.spaces.sync.Verdict;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves spaces to {@linkplain SpacesBuilder#server clients}. Give it to the embedded server or to a {@link

@@ -273,4 +273,10 @@ public final class Client {
                 },
                 queue);
     }
+
+    /** Returns whether a space has changes that the server has not confirmed. */
+    public boolean hasUnsent(String space) {
+        Track track = tracks.byName.get(space);
+        return track != null && track.hasUnsent();
+    }
 }

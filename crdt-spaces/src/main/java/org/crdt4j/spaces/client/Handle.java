@@ -3,13 +3,18 @@ package org.crdt4j.spaces.client;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.sync.Presence;
 import org.crdt4j.spaces.sync.SetAsideWork;
 import org.crdt4j.spaces.sync.SpaceSync;
+import org.crdt4j.spaces.sync.SyncException;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.sync.SyncStatus;
 
@@ -46,7 +51,32 @@ final class Handle implements SpaceSync {
 
     @Override
     public CompletableFuture<Void> confirm(Runnable changes) {
-        return confirm(changes, true);
+        Objects.requireNonNull(changes, "changes");
+        Track track = client.track(space);
+        AtomicReference<CausalContext> made = new AtomicReference<>(CausalContext.empty());
+        CompletableFuture<Void> sent = confirm(() -> made.set(eventsOf(changes)), true);
+        CompletableFuture<Void> future = new CompletableFuture<>();
+        var unused = sent.whenComplete((done, failure) -> {
+            SyncReason refusal = track.refused.reasonFor(Objects.requireNonNull(made.get()));
+            if (refusal != null || failure != null) { // the server confirms withdrawn events too, without their content
+                future.completeExceptionally(refusal == null ? failure : new SyncException(space, refusal));
+            } else {
+                future.complete(null);
+            }
+        });
+        return future;
+    }
+
+    /* returns the events that the space gets while some code runs */
+    private CausalContext eventsOf(Runnable changes) {
+        CausalContext before = events();
+        changes.run();
+        return events().minus(before);
+    }
+
+    private CausalContext events() {
+        return client.spaces.use(
+                space, loaded -> CausalContext.of(loaded.replica().version()));
     }
 
     @Override

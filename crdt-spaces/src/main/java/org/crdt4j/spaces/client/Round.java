@@ -10,6 +10,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.protocol.SignedVersion;
@@ -37,6 +38,7 @@ final class Round {
     private Frame.@Nullable State state;
     private @Nullable SyncReason explanation;
     private final Download changes;
+    private List<Frame.RefusedEvents> refusedByRule = List.of();
 
     Round(Client client, Track track) {
         this.client = client;
@@ -86,10 +88,16 @@ final class Round {
                 ReplicaLog log = ReplicaLog.of(loaded.replica());
                 Supplier<List<byte[]>> stored = () -> client.spaces.storedMessages(track.space);
                 track.retries.triedEdits = log.atomically(() -> {
-                    track.parts.addAll(
-                            track.sendsState
-                                    ? log.uploadOfState(server, partBytes, wholeBytes)
-                                    : log.upload(server, partBytes, wholeBytes, stored));
+                    if (client.connection.supports(Capability.RULE) && !track.sendsState) {
+                        track.parts.addAll(log.uploadAsMade(server, partBytes, wholeBytes, stored));
+                    }
+                    track.refused.planned(track, server, loaded.replica().version(), !track.parts.isEmpty());
+                    if (track.parts.isEmpty()) {
+                        track.parts.addAll(
+                                track.sendsState
+                                        ? log.uploadOfState(server, partBytes, wholeBytes)
+                                        : log.upload(server, partBytes, wholeBytes, stored));
+                    }
                     return track.edits.get();
                 });
             } else if (client.tracks.hasUnconfirmed(track, version)) {
@@ -100,6 +108,7 @@ final class Round {
             if (track.parts.isEmpty() && track.refusal == null) {
                 track.sentEdits = edits;
                 client.tracks.move(track, track.cursor.withSentUpTo(position));
+                loaded.allSent();
             }
             return false;
         });
@@ -145,6 +154,9 @@ final class Round {
         } else {
             awaitsAnswer = true;
             changes.announce();
+            if (part.length > 0 && track.refused.bringsBackOnly && client.connection.supports(Capability.RULE)) {
+                client.connection.send(new Frame.BringsBack(track.space));
+            }
             client.connection.send(sync);
         }
     }
@@ -153,6 +165,11 @@ final class Round {
     void explained(SyncReason reason) {
         explanation = new SyncReason(reason.kind(), PrintableText.escape(reason.message()));
         client.rounds.publish(track);
+    }
+
+    /** Takes the events that the answer which follows will refuse. */
+    void refused(Frame.Refused refused) {
+        refusedByRule = refused.changes();
     }
 
     /** Returns why the server has not answered yet, if it has said so. */
@@ -234,6 +251,12 @@ final class Round {
             track.dropUpload();
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY && !track.wasTooEarly) {
             track.dropUpload(); // the next one has the server's time
+        } else if (answer.verdict() == Frame.Verdict.REFUSED && !refusedByRule.isEmpty()) {
+            track.sendsState = false;
+            if (!track.refused.withdraw(client, track, refusedByRule)) {
+                client.rounds.ended(this, true);
+                return;
+            }
         } else if (answer.verdict() == Frame.Verdict.REFUSED && !track.sendsState) {
             track.sendsState = true;
             track.dropUpload();

@@ -168,6 +168,8 @@ final class Rounds {
             if (round != null) {
                 round.explained(explained.reason());
             }
+        } else if (frame instanceof Frame.Refused refused) {
+            roundOf(refused.space()).refused(refused);
         } else if (frame instanceof Frame.State state) {
             roundOf(state.space()).take(state);
         } else if (frame instanceof Frame.More more) {

@@ -29,6 +29,7 @@ final class Track {
     static final long NO_EDIT = -1;
 
     final String space;
+    final RefusedChanges refused = new RefusedChanges();
     final Observed<SyncReport> report;
     final Retries retries = new Retries();
     private final Overview overview;

@@ -6,11 +6,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Takeovers;
+import org.crdt4j.spaces.loaded.DeviceLog;
 import org.crdt4j.spaces.loaded.KeptDeletions;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
@@ -35,6 +37,7 @@ public final class Snapshots {
     private final LoadedSpaces spaces;
     private final Copies copies;
     private final Archive archive;
+    private final Predicate<String> hasUnsent;
     private final Diagnostics diagnostics;
     private final Jobs jobs;
     private final Set<String> required = ConcurrentHashMap.newKeySet();
@@ -45,12 +48,14 @@ public final class Snapshots {
             Store store,
             LoadedSpaces spaces,
             Archive archive,
+            Predicate<String> hasUnsent,
             Executor executor,
             Diagnostics diagnostics) {
         this.store = store;
         this.spaces = spaces;
         copies = new Copies(settings);
         this.archive = archive;
+        this.hasUnsent = hasUnsent;
         this.diagnostics = diagnostics;
         jobs = new Jobs(executor, this::make, failure -> diagnostics.failed("a snapshot cannot be made now", failure));
     }
@@ -74,6 +79,10 @@ public final class Snapshots {
         long bytes = whole.snapshotBytes;
         if (LogTail.isWorthASnapshot(whole) || (isRequired && whole.changes > 0)) {
             LogRead source = fromMemory(space, whole);
+            /* A client can withdraw a refused change only from its log. It asks again when it has sent everything. */
+            if (hasUnsent.test(space) && whole.changeBytes < DeviceLog.UNSENT_BYTES) {
+                return;
+            }
             List<byte[]> state = copies.stateOf(space, source, copy -> compact(space, copy));
             if (archive.snapshot(store, space, source.head, Entries.pack(state))) {
                 Takeovers.prune(store, space, whole.head.generation());

@@ -38,7 +38,9 @@ class EndpointsConfiguration {
         @Bean
         @ConditionalOnMissingBean
         SpaceEndpoint crdt4jSpaceEndpoint(
-                @Nullable Spaces spaces, @Nullable SpaceAccess access, @Nullable UserSpaces lists,
+                @Nullable Spaces spaces,
+                @Nullable SpaceAccess access,
+                @Nullable UserSpaces lists,
                 ObjectProvider<UploadRule<? super Principal>> uploadRules) {
             SpaceAccess rules =
                     required(access, CLIENTS + " needs a SpaceAccess bean, which says who may use which space");

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.Withdrawal;
+import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.loaded.DeviceLog;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.sync.SyncReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the changes of one space that the rule of a server has refused out of that space, and sets them aside. The server has stored nothing
+ * of such an upload, so the next one brings the rest. The client's queue owns it, except where a method says otherwise.
+ */
+final class RefusedChanges {
+
+    private record Withdrawn(CausalContext events, SyncReason reason) {}
+
+    /** Whether the present upload has the changes as they were made, so that the server can name single ones. */
+    boolean isAsMade;
+
+    /** Whether the present upload has nothing but what the server has lost. */
+    boolean bringsBackOnly;
+
+    /* since the start of the client, for the futures of these changes */
+    private final List<Withdrawn> withdrawn = new CopyOnWriteArrayList<>();
+
+    /* own events that are known to have no content of the user */
+    private CausalContext emptied = CausalContext.empty();
+
+    /** Returns why some of these events were withdrawn, or null if none was. Thread-safe. */
+    @Nullable
+    SyncReason reasonFor(CausalContext events) {
+        return withdrawn.stream()
+                .filter(each -> !events.minus(each.events).equals(events))
+                .map(Withdrawn::reason)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Records how an upload is made that leads from the version of the server to that of the device. */
+    void planned(Track track, VersionVector server, VersionVector version, boolean hasChangesAsMade) {
+        isAsMade = hasChangesAsMade;
+        VersionVector confirmed = track.cursor.signed().version();
+        bringsBackOnly = !server.covers(confirmed)
+                && emptied.covers(CausalContext.of(version).minus(CausalContext.of(confirmed)));
+    }
+
+    /** Withdraws what a server has refused, with the changes that depend on it. Returns false if the space had to leave the device for that. */
+    boolean withdraw(Client client, Track track, List<Frame.RefusedEvents> refused) {
+        SyncReason first = reasonOf(refused.get(0));
+        boolean isPartlyStored = !isAsMade && track.doneBytes > 0;
+        track.dropUpload();
+        Outcome outcome = client.spaces.use(
+                track.space,
+                loaded -> ReplicaLog.of(loaded.replica())
+                        .atomically(
+                                () -> isPartlyStored ? Outcome.NOT_SINGLY : setAside(client, track, loaded, refused)));
+        if (outcome == Outcome.NOT_SINGLY) {
+            client.tracks.drop(track, SpaceHost.Cause.ASKED, first);
+            track.fail(first);
+        } else if (outcome == Outcome.NOT_OWN) {
+            track.refuse(first);
+        }
+        return outcome != Outcome.NOT_SINGLY;
+    }
+
+    private enum Outcome {
+        WITHDRAWN,
+        /** The changes are known only as a state. All unsent ones are set aside, and the space is fetched again. */
+        NOT_SINGLY,
+        /** Other replicas may have the events too, as with initial content. They wait until the server has them or accepts them. */
+        NOT_OWN
+    }
+
+    /* The work is stored first. If the program ends before the withdrawal is stored, the next refusal replaces that work. */
+    private Outcome setAside(Client client, Track track, LoadedSpace loaded, List<Frame.RefusedEvents> refused) {
+        VersionVector confirmed = track.cursor.signed().version();
+        CausalContext unsent = CausalContext.of(loaded.replica().version()).minus(CausalContext.of(confirmed));
+        List<CausalContext> events =
+                isAsMade ? refused.stream().map(Frame.RefusedEvents::events).toList() : List.of(unsent);
+        Predicate<CausalContext> isOwn = some -> unsent.covers(some)
+                && some.origins().stream()
+                        .allMatch(origin -> client.device.key().owns(track.space, origin));
+        if (unsent.isEmpty() || !events.stream().allMatch(isOwn)) {
+            return Outcome.NOT_OWN;
+        }
+        DeviceLog log = new DeviceLog(client.spaces.deviceStore(), loaded);
+        Withdrawal.Plan plan = log.plan(unsent, events).orElse(null);
+        if (plan == null) {
+            return Outcome.NOT_SINGLY;
+        } else if (!plan.groups().stream().map(Withdrawal.Group::events).allMatch(isOwn)
+                || (plan.replacements().isEmpty() && (isAsMade || emptied.covers(unsent)))) {
+            return Outcome.NOT_OWN;
+        }
+        List<Withdrawn> now = new ArrayList<>();
+        for (int index = 0; index < events.size(); index++) {
+            Withdrawal.Group group = plan.groups().get(index);
+            if (!group.pushes().isEmpty()) {
+                now.add(new Withdrawn(group.events(), reasonOf(refused.get(index))));
+                client.shelf.keep(
+                        track.space,
+                        keyOf(group.events()),
+                        reasonOf(refused.get(index)),
+                        baseOf(loaded.replica().version(), group.events()),
+                        Withdrawal.of(loaded.replica()).alone(group.pushes()));
+            }
+        }
+        log.withdraw(plan, client.spaces.settings());
+        withdrawn.addAll(now);
+        emptied = isAsMade ? emptied : unsent;
+        return Outcome.WITHDRAWN;
+    }
+
+    private static SyncReason reasonOf(Frame.RefusedEvents refused) {
+        return new SyncReason(SyncReason.Kind.RULE, PrintableText.escape(refused.reason()));
+    }
+
+    private static long keyOf(CausalContext events) {
+        ReplicaId origin = events.origin(0);
+        return origin.id() + events.intervals(0)[0];
+    }
+
+    /* the version without the events, and without the later ones of their origins */
+    private static VersionVector baseOf(VersionVector version, CausalContext events) {
+        Map<ReplicaId, Long> base = new HashMap<>();
+        version.forEach(base::put);
+        events.forEachInterval((origin, first, last) -> base.merge(origin, first - 1, Math::min));
+        base.values().removeIf(event -> event == 0);
+        return VersionVector.copyOf(base);
+    }
+}
