@@ -164,8 +164,8 @@ final class SyncCostsTest {
                     .map(frame -> frame instanceof Frame.Sync sync ? sync.upload().length : 0)
                     .filter(bytes -> bytes > 0)
                     .toList();
-            assertEquals(1, uploads.size(), uploads::toString);
-            assertTrue(uploads.get(0) > 256 << 10, uploads::toString);
+            assertEquals(starts, uploads.size(), uploads::toString); // one for each transaction
+            assertTrue(uploads.stream().allMatch(bytes -> bytes > 256 << 10), uploads::toString);
             Space bobs = devices.device("bob", server).synced("list");
             assertEquals(total, bobs.set("numbers").size());
             assertEquals(total, bobs.counter("count").value());
