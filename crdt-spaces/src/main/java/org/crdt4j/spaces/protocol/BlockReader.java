@@ -95,7 +95,7 @@ public final class BlockReader {
                 throw Input.damaged("a part that is cut off");
             }
             int count = (int) Math.min(block.remaining(), length - bytes.size());
-            bytes.write(block.array(), block.position(), count);
+            bytes.write(block.array(), block.arrayOffset() + block.position(), count);
             if (!block.position(block.position() + count).hasRemaining()) {
                 blocks.remove();
             }
