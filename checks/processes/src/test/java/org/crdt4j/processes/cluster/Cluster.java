@@ -64,6 +64,15 @@ public final class Cluster implements AutoCloseable {
         devices.add(device);
     }
 
+    /** Starts a further device of a user with an earlier release, and without traffic. */
+    public Device addDeviceOfRelease(String user, String release) throws IOException {
+        Device device = new Device(this, user + (devices.size() + 1), user);
+        device.use(servers.get(0));
+        device.launchRelease(release);
+        devices.add(device);
+        return device;
+    }
+
     /** Sends the new connections of all devices to one server, as a load balancer does when the others are about to end. */
     public void routeDevicesTo(Server server) {
         devices.forEach(device -> device.use(server));

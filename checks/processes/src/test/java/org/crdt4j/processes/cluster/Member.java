@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.processes.cluster;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.processes.messages.Command;
 import org.crdt4j.processes.node.Main;
@@ -38,8 +41,25 @@ public abstract class Member implements AutoCloseable {
 
     /** Starts a process without waiting for it. The previous one must have ended. */
     final void launch() throws IOException {
+        launch(System.getProperty("java.class.path"));
+    }
+
+    /** Starts a process with the classes of a release in place of today's, and without traffic. */
+    final void launchRelease(String release) throws IOException {
+        List<String> classPath = new ArrayList<>();
+        for (String module : List.of("crdt-core", "crdt-spaces", "crdt-jdbc")) {
+            classPath.add(Path.of("..", "released", release, module + ".jar")
+                    .toRealPath()
+                    .toString());
+        }
+        classPath.add(System.getProperty("java.class.path"));
+        launch(String.join(File.pathSeparator, classPath));
+    }
+
+    private void launch(String classPath) throws IOException {
         Author author = new Author(name + "." + ++starts, name, this instanceof Server);
-        process = new NodeProcess(author, arguments(author.name()), cluster.setup(), cluster.ledger(), cluster.log());
+        process = new NodeProcess(
+                author, classPath, arguments(author.name()), cluster.setup(), cluster.ledger(), cluster.log());
     }
 
     /** Starts a process with random traffic, and waits for it. The previous one must have ended. */

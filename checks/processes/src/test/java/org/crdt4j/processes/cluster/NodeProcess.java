@@ -45,7 +45,8 @@ public final class NodeProcess {
     private volatile boolean isEnding;
     private volatile boolean hasEnded;
 
-    NodeProcess(Author author, List<String> arguments, Setup setup, Ledger ledger, EventLog log) throws IOException {
+    NodeProcess(Author author, String classPath, List<String> arguments, Setup setup, Ledger ledger, EventLog log)
+            throws IOException {
         this.author = author;
         this.ledger = ledger;
         this.log = log;
@@ -58,7 +59,7 @@ public final class NodeProcess {
                 "-Dcrdt4j.checkLocks=true",
                 "-Djava.io.tmpdir=" + setup.folder(),
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 Main.class.getName()));
         command.addAll(arguments);
         command.addAll(setup.toArguments());

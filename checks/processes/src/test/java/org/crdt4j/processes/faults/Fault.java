@@ -41,6 +41,8 @@ public record Fault(String name, Injection injection) {
                 new Fault("delete", DataFaults::delete),
                 new Fault("import", DataFaults::importObjects),
                 new Fault("restore-file", DataFaults::restoreFile),
+                new Fault("refused-value", ClientFaults::refuseValue),
+                new Fault("old-client", ClientFaults::runOldClient),
                 new Fault("copy-file", DataFaults::copyFile)));
         for (Callback callback : Callback.values()) {
             faults.add(new Fault(

@@ -51,6 +51,9 @@ public enum Command {
     /** For a client: tries to connect now. */
     RECONNECT,
 
+    /** For a client; space: writes a value that exceeds a message, waits until it is refused, and removes it. */
+    WRITE_TOO_MUCH,
+
     /** For a server; space: deletes it. */
     DELETE,
 

@@ -27,6 +27,9 @@ public enum SpaceName {
     /** Only uploads that exceed a message are written to it. */
     LARGE,
 
+    /** Clients write values to it that the server refuses, and remove them again. */
+    REFUSING,
+
     /** Only imports are written to it, so no later change helps a process that has missed one. */
     IMPORTED;
 

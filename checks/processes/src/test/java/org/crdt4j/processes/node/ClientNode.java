@@ -15,6 +15,7 @@ import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.processes.messages.Command;
 import org.crdt4j.processes.messages.Report;
 import org.crdt4j.processes.messages.Setup;
+import org.crdt4j.processes.messages.Waits;
 import org.crdt4j.processes.model.Content;
 import org.crdt4j.processes.model.SpaceName;
 import org.crdt4j.spaces.Space;
@@ -78,11 +79,21 @@ final class ClientNode extends Node {
 
     @Override
     Object run(Command command, List<String> arguments) {
-        if (command != Command.RECONNECT) {
-            throw new IllegalArgumentException("a client cannot " + command);
+        switch (command) {
+            case RECONNECT -> spaces.reconnect();
+            case WRITE_TOO_MUCH -> writeTooMuch(spaces.space(arguments.get(0)));
+            default -> throw new IllegalArgumentException("a client cannot " + command);
         }
-        spaces.reconnect();
         return "";
+    }
+
+    private void writeTooMuch(Space space) {
+        space.<String>register("oversized").assign("x".repeat(Setup.MAX_MESSAGE_BYTES + 1));
+        Waits.until("the value is refused", () -> {
+            spaces.reconnect();
+            return space.sync().status().state() == SyncStatus.State.REFUSED;
+        });
+        space.register("oversized").delete();
     }
 
     @Override
