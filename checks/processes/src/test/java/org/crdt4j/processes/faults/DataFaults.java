@@ -37,8 +37,7 @@ final class DataFaults {
         setAccess(cluster, device, Access.WRITE, true);
     }
 
-    private static void setAccess(Cluster cluster, Device device, Access access, boolean tellsServers)
-            throws IOException {
+    static void setAccess(Cluster cluster, Device device, Access access, boolean tellsServers) throws IOException {
         cluster.accessRules().setGuarded(device.user(), access);
         if (tellsServers) {
             cluster.servers()

@@ -42,6 +42,8 @@ public record Fault(String name, Injection injection) {
                 new Fault("import", DataFaults::importObjects),
                 new Fault("restore-file", DataFaults::restoreFile),
                 new Fault("refused-value", ClientFaults::refuseValue),
+                new Fault("revoked-work", ClientFaults::revokeUnsentWork),
+                new Fault("other-user", ClientFaults::changeUser),
                 new Fault("old-client", ClientFaults::runOldClient),
                 new Fault("copy-file", DataFaults::copyFile)));
         for (Callback callback : Callback.values()) {

@@ -54,6 +54,15 @@ public enum Command {
     /** For a client; space: writes a value that exceeds a message, waits until it is refused, and removes it. */
     WRITE_TOO_MUCH,
 
+    /** For a client; user: shows the token of that user on its next connections. */
+    SIGN_IN,
+
+    /** For a client; space: answers the kind of the reason in its report, or "none". */
+    REASON,
+
+    /** For a client; space: answers how many pieces of work are set aside. */
+    COUNT_SET_ASIDE,
+
     /** For a server; space: deletes it. */
     DELETE,
 

@@ -25,12 +25,14 @@ import org.crdt4j.spaces.sync.SyncStatus;
 /** A process that keeps spaces in a file of SQLite, and synchronises them with a server. */
 final class ClientNode extends Node {
     private final Spaces spaces;
+    private volatile String token;
 
     ClientNode(String name, String user, URI endpoint, Path file, Setup setup) {
         super(name, setup);
+        token = user;
         spaces = builder(user)
                 .store(JdbcStore.file(file))
-                .server(endpoint, () -> user)
+                .server(endpoint, () -> token)
                 .open();
     }
 
@@ -82,6 +84,18 @@ final class ClientNode extends Node {
         switch (command) {
             case RECONNECT -> spaces.reconnect();
             case WRITE_TOO_MUCH -> writeTooMuch(spaces.space(arguments.get(0)));
+            case SIGN_IN -> token = arguments.get(0);
+            case REASON -> {
+                return spaces.space(arguments.get(0))
+                        .sync()
+                        .report()
+                        .reason()
+                        .map(reason -> reason.kind().name())
+                        .orElse("none");
+            }
+            case COUNT_SET_ASIDE -> {
+                return spaces.space(arguments.get(0)).sync().setAside().size();
+            }
             default -> throw new IllegalArgumentException("a client cannot " + command);
         }
         return "";
