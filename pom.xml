@@ -569,6 +569,7 @@
       <modules>
         <module>checks/format</module>
         <module>examples</module>
+        <module>examples/inspections</module>
         <module>checks/processes</module>
         <module>checks/released</module>
         <module>checks/spring-boot-3</module>
@@ -684,6 +685,7 @@
                 <excludeArtifact>crdt4j-parent</excludeArtifact>
                 <excludeArtifact>crdt4j-format</excludeArtifact>
                 <excludeArtifact>crdt4j-examples</excludeArtifact>
+                <excludeArtifact>crdt4j-example-inspections</excludeArtifact>
                 <excludeArtifact>crdt4j-benchmarks</excludeArtifact>
                 <excludeArtifact>crdt4j-processes</excludeArtifact>
                 <excludeArtifact>crdt4j-released</excludeArtifact>
