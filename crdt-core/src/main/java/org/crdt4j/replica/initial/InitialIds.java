@@ -13,16 +13,22 @@ import org.crdt4j.causality.ReplicaId;
  */
 public final class InitialIds {
 
-    /** What the one event of an identity says. The order is part of the stored format. */
+    /** What the one event of an identity says. The codes are part of the stored format. */
     public enum Kind {
         /** It adds the initial content. */
-        CONTENT,
+        CONTENT(0),
         /** It removes the content with the same id again, because the object had other content first. */
-        WITHDRAWN,
+        WITHDRAWN(1),
         /** It changes nothing, and records that the object had content before it was initialised. */
-        SKIPPED,
+        SKIPPED(2),
         /** The identity belongs to no object. */
-        COMMON
+        COMMON(3);
+
+        private final int code;
+
+        Kind(int code) {
+            this.code = code;
+        }
     }
 
     private static final int FIRST = 1 << 28;
@@ -37,13 +43,13 @@ public final class InitialIds {
 
     /** Returns an identity that belongs to no object. Those from 1 on are for copies whose events are never sent. */
     static ReplicaId common(int number) {
-        return new ReplicaId(0x6372_6474_346A_0002L + number, FIRST | Kind.COMMON.ordinal() << KIND_SHIFT);
+        return new ReplicaId(0x6372_6474_346A_0002L + number, FIRST | Kind.COMMON.code << KIND_SHIFT);
     }
 
     public static ReplicaId of(Kind kind, String object, String type, byte[] content) {
         ByteBuffer name = hash((type + '\0' + object).getBytes(StandardCharsets.UTF_8));
         long id = name.getLong() << CONTENT_BITS | hash(content).getLong() >>> (Long.SIZE - CONTENT_BITS);
-        return new ReplicaId(id, FIRST | kind.ordinal() << KIND_SHIFT | (name.getInt() & OBJECT_MASK));
+        return new ReplicaId(id, FIRST | kind.code << KIND_SHIFT | (name.getInt() & OBJECT_MASK));
     }
 
     private static ByteBuffer hash(byte[] bytes) {
@@ -59,12 +65,12 @@ public final class InitialIds {
     }
 
     public static boolean is(Kind kind, ReplicaId identity) {
-        return isInitial(identity) && (identity.incarnation() - FIRST) >>> KIND_SHIFT == kind.ordinal();
+        return isInitial(identity) && (identity.incarnation() - FIRST) >>> KIND_SHIFT == kind.code;
     }
 
     /** Returns the identity that withdraws some content. */
     public static ReplicaId withdrawalOf(ReplicaId content) {
-        return new ReplicaId(content.id(), content.incarnation() | Kind.WITHDRAWN.ordinal() << KIND_SHIFT);
+        return new ReplicaId(content.id(), content.incarnation() | Kind.WITHDRAWN.code << KIND_SHIFT);
     }
 
     /** Returns a number that all identities of one object share. */

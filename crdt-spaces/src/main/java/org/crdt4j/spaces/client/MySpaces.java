@@ -5,10 +5,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -30,14 +30,14 @@ final class MySpaces implements SpaceList {
             + " endpoint, which needs crdt4j 0.4.0 or later";
 
     private final Client client;
-    private final Observed<Optional<SortedSet<String>>> known;
+    private final Observed<Optional<NavigableSet<String>>> known;
 
     /* The futures of the application, by the number of the request that answers them. */
     private final NavigableMap<Long, CompletableFuture<Set<String>>> waiting = new TreeMap<>();
     private long requests;
 
     /* The next list, while its parts are arriving. */
-    private @Nullable SortedSet<String> next;
+    private @Nullable NavigableSet<String> next;
 
     MySpaces(Client client) {
         this.client = client;
@@ -48,7 +48,7 @@ final class MySpaces implements SpaceList {
     void load() {
         byte[] stored = client.spaces.deviceStore().mark(Secrets.SPACE, MARK);
         if (stored != null) {
-            SortedSet<String> names = Collections.unmodifiableSortedSet(Listings.fromBytes(stored));
+            NavigableSet<String> names = Collections.unmodifiableNavigableSet(Listings.fromBytes(stored));
             known.set(Optional.of(names));
             names.forEach(client::use);
         }
@@ -96,20 +96,20 @@ final class MySpaces implements SpaceList {
     }
 
     void take(Frame.Listed listed) {
-        SortedSet<String> names = next == null ? new TreeSet<>(known.get().orElseGet(TreeSet::new)) : next;
+        NavigableSet<String> names = next == null ? new TreeSet<>(known.get().orElseGet(TreeSet::new)) : next;
         next = names;
         switch (listed.part()) {
             case CLEAR -> names.clear();
             case REMOVED -> listed.names().forEach(names::remove);
             case ADDED -> names.addAll(listed.names());
-            case END -> finish(listed.request(), Collections.unmodifiableSortedSet(names));
+            case END -> finish(listed.request(), Collections.unmodifiableNavigableSet(names));
             case NO_LIST -> failAll(NO_LIST);
         }
     }
 
-    private void finish(long request, SortedSet<String> names) {
+    private void finish(long request, NavigableSet<String> names) {
         next = null;
-        Optional<SortedSet<String>> before = known.get();
+        Optional<NavigableSet<String>> before = known.get();
         if (!before.equals(Optional.of(names))) {
             save(names);
             Set<String> earlier = before.orElseGet(TreeSet::new);
@@ -136,7 +136,7 @@ final class MySpaces implements SpaceList {
         }
     }
 
-    private void save(SortedSet<String> names) {
+    private void save(NavigableSet<String> names) {
         Store store = client.spaces.deviceStore();
         Map<String, byte @Nullable []> mark = new HashMap<>();
         mark.put(MARK, Listings.toBytes(names));

@@ -3,7 +3,7 @@ package org.crdt4j.spaces.protocol;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.crdt4j.error.CorruptDataException;
 
@@ -17,15 +17,15 @@ public final class Listings {
 
     private Listings() {}
 
-    public static long digest(SortedSet<String> names) {
+    public static long digest(NavigableSet<String> names) {
         return new Output().names(new ArrayList<>(names)).hash() | 1;
     }
 
-    public static byte[] toBytes(SortedSet<String> names) {
+    public static byte[] toBytes(NavigableSet<String> names) {
         return new Output().count(FORMAT).names(List.copyOf(names)).toBytes();
     }
 
-    public static SortedSet<String> fromBytes(byte[] bytes) {
+    public static NavigableSet<String> fromBytes(byte[] bytes) {
         Input in = new Input(bytes);
         if (in.count() != FORMAT) {
             throw new CorruptDataException("the list of spaces was written by a newer version of crdt4j");

@@ -3,7 +3,7 @@ package org.crdt4j.spaces.server;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.crdt4j.spaces.protocol.Frame;
@@ -26,7 +26,7 @@ final class Listing {
     private volatile @Nullable String follower;
 
     /* The list that the client has. Until the first answer only its digest is known. */
-    private @Nullable SortedSet<String> sent;
+    private @Nullable NavigableSet<String> sent;
     private long digest;
 
     /* The number of the client's latest request, and of the latest one that was answered. */
@@ -72,7 +72,7 @@ final class Listing {
             follower = null;
             session.send(new Frame.Listed(asked, Frame.ListPart.NO_LIST, List.of()));
         } else {
-            SortedSet<String> names;
+            NavigableSet<String> names;
             try {
                 names = new TreeSet<>(ApplicationCode.call(source));
                 names.forEach(Store::checkName);
@@ -87,8 +87,8 @@ final class Listing {
         return true;
     }
 
-    private void send(SortedSet<String> names) {
-        SortedSet<String> before = sent;
+    private void send(NavigableSet<String> names) {
+        NavigableSet<String> before = sent;
         if (before == null && Listings.digest(names) == digest) {
             before = names;
         }
@@ -105,7 +105,7 @@ final class Listing {
         answered = asked;
     }
 
-    private void sendLacking(Frame.ListPart part, SortedSet<String> names, SortedSet<String> others) {
+    private void sendLacking(Frame.ListPart part, NavigableSet<String> names, NavigableSet<String> others) {
         List<String> lacking =
                 names.stream().filter(name -> !others.contains(name)).toList();
         for (List<String> page : Frames.groups(lacking, Frame.MAX_NAMES)) {

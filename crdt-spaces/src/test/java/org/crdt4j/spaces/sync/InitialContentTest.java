@@ -185,9 +185,8 @@ final class InitialContentTest {
         for (int round = 0; round < 10; round++) {
             Space here = server.space("s" + round);
             Space there = other.space("s" + round);
-            CompletableFuture<Void> racing = CompletableFuture.supplyAsync(() -> there.confirm(
-                            () -> there.initialize(tx -> tx.list("ids").add(UUID.randomUUID()))))
-                    .thenCompose(stored -> stored);
+            CompletableFuture<Void> racing = CompletableFuture.runAsync(() -> done(
+                    there.confirm(() -> there.initialize(tx -> tx.list("ids").add(UUID.randomUUID())))));
             done(here.confirm(() -> here.initialize(tx -> tx.list("ids").add(UUID.randomUUID()))));
             done(racing);
             here.refresh();
