@@ -11,13 +11,18 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.history.Revision;
 import org.crdt4j.spaces.history.SpaceHistory;
 import org.crdt4j.spaces.socket.ClientNetwork;
+import org.crdt4j.spaces.sync.SetAsideWork;
+import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.sync.SyncStatus;
 
 /** A server and the devices of Ann and Bob, with their files in a temporary directory, and what the page shows of them. Thread-safe. */
@@ -27,10 +32,19 @@ final class Family implements AutoCloseable {
     private static final int REVISIONS = 30;
     private static final int MAX_ITEM_LENGTH = 100;
 
-    record ListView(List<String> items, SyncStatus.State state, boolean hasUnsent) {}
+    record ListView(List<String> items, SyncStatus.State state, boolean hasUnsent, String reason) {}
+
+    record WorkView(String space, long millis, String reason, List<String> items) {}
 
     /** A device. It also asks for the private list of the other user, and is denied. */
-    record DeviceView(String user, boolean online, ListView family, ListView own, ListView other) {}
+    record DeviceView(
+            String user,
+            boolean online,
+            ListView family,
+            ListView own,
+            ListView other,
+            boolean member,
+            List<WorkView> setAside) {}
 
     record Step(long revision, long millis, String author, List<String> added, List<String> removed) {}
 
@@ -41,6 +55,8 @@ final class Family implements AutoCloseable {
     private final Path directory;
     private final ShoppingLists.Server server;
     private final Map<String, Device> devices = new LinkedHashMap<>();
+    private final Set<String> members = ConcurrentHashMap.newKeySet();
+
     /* A revision never changes. */
     private final Map<Long, Step> steps = new HashMap<>();
 
@@ -48,7 +64,8 @@ final class Family implements AutoCloseable {
         directory = Files.createTempDirectory("crdt-offline");
         Map<String, String> usersByToken = new LinkedHashMap<>();
         USERS.forEach(user -> usersByToken.put(UUID.randomUUID().toString(), user));
-        server = ShoppingLists.Server.start(directory.resolve("server.db"), 0, usersByToken);
+        members.addAll(USERS);
+        server = ShoppingLists.Server.start(directory.resolve("server.db"), 0, usersByToken, members);
         URI address = URI.create("ws://127.0.0.1:" + server.sockets().port() + "/spaces");
         usersByToken.forEach((token, user) -> {
             NetworkSwitch network = new NetworkSwitch(ClientNetwork.webSocket(address));
@@ -95,6 +112,21 @@ final class Family implements AutoCloseable {
         device(user).lists.reconnect();
     }
 
+    /** Grants or revokes the access of a user to the family list. */
+    void switchAccess(String user, boolean on) {
+        Device unused = device(user); // refuses an unknown user
+        if (on) {
+            members.add(user);
+        } else {
+            members.remove(user);
+        }
+        server.endpoint().accessChanged(ShoppingLists.FAMILY);
+    }
+
+    synchronized void discard(String user) {
+        device(user).lists.sync().setAside().forEach(SetAsideWork::discard);
+    }
+
     /* two restores at once would both count */
     synchronized void restore(long revision) {
         if (!steps.containsKey(revision)) {
@@ -116,12 +148,43 @@ final class Family implements AutoCloseable {
         Device device = device(user);
         Space other = device.lists.space(ShoppingLists.listOf(USERS.get(1 - USERS.indexOf(user))));
         return new DeviceView(
-                user, device.network.isOn(), view(list(user, "family")), view(list(user, "own")), view(other));
+                user,
+                device.network.isOn(),
+                view(list(user, "family")),
+                view(list(user, "own")),
+                view(other),
+                members.contains(user),
+                setAside(device));
+    }
+
+    private static List<WorkView> setAside(Device device) {
+        List<WorkView> views = new ArrayList<>();
+        for (SetAsideWork work : device.lists.sync().setAside()) {
+            try {
+                List<String> items = ShoppingLists.items(work.read());
+                views.add(new WorkView(work.space(), work.time().toEpochMilli(), describe(work.reason()), items));
+            } catch (IllegalStateException returned) { // it has just gone back to its list
+            }
+        }
+        return views;
+    }
+
+    /* An app chooses its words by the kind of a reason. */
+    private static String describe(SyncReason reason) {
+        return switch (reason.kind()) {
+            case CONNECTING -> "Connecting.";
+            case NO_NETWORK -> "There is no network.";
+            case NO_ACCESS -> "The server does not let this user read the list.";
+            case RULE -> "The server has refused it: " + reason.message();
+            default -> reason.kind() + ": " + reason.message();
+        };
     }
 
     private static ListView view(Space list) {
-        SyncStatus status = list.sync().status();
-        return new ListView(ShoppingLists.items(list), status.state(), status.hasUnsent());
+        SyncReport report = list.sync().report();
+        String reason = report.reason().map(Family::describe).orElse("");
+        return new ListView(
+                ShoppingLists.items(list), report.state(), report.status().hasUnsent(), reason);
     }
 
     private static Step step(SpaceHistory history, Revision revision) {

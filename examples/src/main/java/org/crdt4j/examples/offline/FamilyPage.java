@@ -57,8 +57,11 @@ final class FamilyPage implements AutoCloseable {
             case "add" -> family.add(user, list, item);
             case "remove" -> family.remove(user, list, item);
             case "network" -> family.switchNetwork(user, request.path("on").asBoolean());
+            case "access" -> family.switchAccess(user, request.path("on").asBoolean());
+            case "discard" -> family.discard(user);
             case "restore" -> family.restore(request.path("revision").asLong());
-            default -> throw new IllegalArgumentException("the actions are add, remove, network and restore");
+            default ->
+                throw new IllegalArgumentException("the actions are add, remove, network, access, discard and restore");
         }
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.server.SocketServer;
@@ -29,7 +30,7 @@ public final class ShoppingLists {
     /** The server keeps all lists with their history, and decides who gets which. */
     record Server(Spaces spaces, SpaceEndpoint endpoint, SocketServer sockets) implements AutoCloseable {
 
-        static Server start(Path file, int port, Map<String, String> usersByToken) {
+        static Server start(Path file, int port, Map<String, String> usersByToken, Set<String> family) {
             Spaces spaces = Spaces.builder("server")
                     .store(JdbcStore.file(file))
                     .keepHistory()
@@ -37,8 +38,9 @@ public final class ShoppingLists {
             SpaceEndpoint endpoint = SpaceEndpoint.builder(
                             spaces,
                             (token, handshake) -> Optional.ofNullable(usersByToken.get(token)),
-                            (user, list) ->
-                                    list.equals(FAMILY) || list.equals(listOf(user)) ? Access.WRITE : Access.NONE)
+                            (user, list) -> (list.equals(FAMILY) && family.contains(user)) || list.equals(listOf(user))
+                                    ? Access.WRITE
+                                    : Access.NONE)
                     .build();
             return new Server(
                     spaces,

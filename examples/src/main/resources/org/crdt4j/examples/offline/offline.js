@@ -58,6 +58,7 @@ function createDevice(user, other, isFirst) {
   device.id = user;
   device.querySelector('h2').textContent = `${user}’s device`;
   device.querySelector('.network').onchange = event => act({ action: 'network', user, on: event.target.checked });
+  device.querySelector('.member').onchange = event => act({ action: 'access', user, on: event.target.checked });
   createList(device.querySelector('.family'), 'Family list', user, 'family');
   createList(device.querySelector('.own'), 'Private list', user, 'own');
   createList(device.querySelector('.other'), `${other}’s private list`, user, 'other');
@@ -65,12 +66,20 @@ function createDevice(user, other, isFirst) {
   return device;
 }
 
-function showList(box, user, list, { items, state, hasUnsent }) {
+function showList(box, user, list, { items, state, hasUnsent, reason }) {
+  box.querySelector('.reason').textContent = reason;
   const status = box.querySelector('.status');
   status.dataset.state = state;
   status.textContent = state === 'OFFLINE' && hasUnsent ? 'offline, changes wait' : STATES[state];
   draw(box.querySelector('ul'), items, () => items.map(item =>
     element('li', '', element('span', '', item), button('×', `Remove ${item}`, { action: 'remove', user, list, item }))));
+}
+
+function showSetAside(box, user, pieces) {
+  draw(box, pieces, () => pieces.length === 0 ? [] : [
+    element('div', 'top', element('h3', '', 'Set aside'), button('Discard', `${user}: discard the work that was set aside`, { action: 'discard', user })),
+    ...pieces.flatMap(({ items, reason }) => [element('p', 'work', items.join(', ') || 'Removals'), element('p', 'reason', reason)]),
+  ]);
 }
 
 function step({ revision, millis, author, added, removed }, index) {
@@ -91,6 +100,8 @@ function show({ devices, stored, history }) {
     const device = document.getElementById(view.user) ?? createDevice(view.user, devices[1 - index].user, index === 0);
     device.classList.toggle('offline', !view.online);
     device.querySelector('.network').checked = view.online;
+    device.querySelector('.member').checked = view.member;
+    showSetAside(device.querySelector('.aside'), view.user, view.setAside);
     for (const list of ['family', 'own', 'other']) {
       showList(device.querySelector(`.${list}`), view.user, list, view[list]);
     }

@@ -61,6 +61,32 @@ final class OfflineInBrowserTest {
         }
     }
 
+    @Test
+    void revokedWork_isShownWithItsReason_andIsSentWhenAccessReturns() throws Exception {
+        try (Family family = new Family();
+                FamilyPage page = new FamilyPage(family, 0);
+                Chromium opened = new Chromium(profile)) {
+            window = opened;
+            window.size(1000, 700, false);
+            window.open(page.url());
+            await("#Bob .family li span", "Milk");
+            click("#Bob .network");
+            await("#Bob .family .reason", "There is no network.");
+            add("Bob", "Coffee");
+            await("#Bob .family li span", "Milk,Coffee");
+            click("#Bob .member");
+            click("#Bob .network");
+            await("#Bob .aside .work", "Coffee");
+            await("#Bob .family li span", "");
+            await("#Bob .family .reason", "The server does not let this user read the list.");
+            window.screenshot(Path.of("target", "screenshots", "offline-set-aside.png"));
+
+            click("#Bob .member");
+            awaitEverywhere("Milk,Coffee");
+            await("#Bob .aside .work", "");
+        }
+    }
+
     private void add(String user, String item) throws Exception {
         window.evaluate("document.querySelector('#" + user + " .family input').focus()");
         window.press(item, "Enter");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -27,6 +28,8 @@ import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Presence;
+import org.crdt4j.spaces.sync.SetAsideWork;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -147,6 +150,28 @@ final class OfflineAppsTest {
         }
         assertTrue(screen.contains(Set.of("free beer")));
         assertEquals(Set.of(), news.set("items").elements());
+
+        screen.clear();
+        // snippet: offline-set-aside
+        for (SetAsideWork work : ann.sync().setAside()) {
+            show.accept(work.space() + ", " + work.reason().kind());
+            show.accept(work.read().set("items").elements()); // only what this user has added
+            work.discard();
+        }
+        // end
+        assertEquals(List.of("news, RESET", Set.of("free beer")), List.copyOf(screen));
+
+        // snippet: offline-reports
+        ann.sync().onReport(report -> {
+            if (report.hasReason(SyncReason.Kind.LOGIN_NEEDED)) {
+                show.accept("Please log in"); // then call ann.reconnect()
+            } else {
+                show.accept(report.status().hasUnsent() ? "Not saved yet" : "All saved");
+            }
+        });
+        ann.sync().sendAll(Duration.ofSeconds(30)).get(); // before a logout
+        // end
+        until(() -> screen.contains("All saved"));
 
         bob.space("list/family").sync().showPresence(Map.of("row", "7"));
         // snippet: offline-presence
