@@ -202,6 +202,7 @@ public final class SpacesProgram implements AnySpaces {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // it also runs with the jars of 0.3.0
     public List<String> meet(String space) {
         Presence presence = presences.computeIfAbsent(
                 space, name -> spaces.space(name).sync().join(Map.of("row", "3")));
