@@ -165,7 +165,8 @@ final class Shelf {
             byte[] changes = work.awaitsAccess() ? changesOf(work) : null;
             if (changes == null) {
                 continue;
-            } else if (work.generation() >= 0 && work.generation() != generation) {
+            }
+            if (work.generation() >= 0 && work.generation() != generation) {
                 SyncReason reason = work.generation() < generation ? Reasons.DELETED : Reasons.RESTORED;
                 write(work.mark(), work.withReason(reason).toBytes(), changes);
             } else if (loaded.replica().version().covers(work.base())) {
