@@ -81,9 +81,10 @@ final class TopicClasses {
     }
 
     private ClassLayouts read() {
-        byte[] bytes = clients.reading(
-                reader -> new LogReader(reader, layout, PARTITION).newestState(TopicClasses::isDescription));
-        return bytes == null ? ClassLayouts.NONE : ClassLayouts.parse(bytes);
+        return clients.reading(reader -> {
+            byte[] bytes = new LogReader(reader, layout, PARTITION).newestState(TopicClasses::isDescription);
+            return bytes == null ? ClassLayouts.NONE : ClassLayouts.parse(bytes);
+        });
     }
 
     private String place() {
