@@ -9,6 +9,7 @@ import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.EnumHistory;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 
 /** The classes of the newer version. */
@@ -56,5 +57,6 @@ interface Newer {
             Set<Job> set,
             @MergeAs(Kind.LIST) List<Job> list,
             @MergeAs(Kind.MOVABLE_LIST) List<Job> movable,
+            @MergeById("id") List<Job> byId,
             @MergeByKey Map<String, Job> byKey) {}
 }

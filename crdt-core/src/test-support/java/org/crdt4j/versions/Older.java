@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 
 /** The classes of the older version. */
@@ -36,5 +37,6 @@ interface Older {
             Set<Job> set,
             @MergeAs(Kind.LIST) List<Job> list,
             @MergeAs(Kind.MOVABLE_LIST) List<Job> movable,
+            @MergeById("id") List<Job> byId,
             @MergeByKey Map<String, Job> byKey) {}
 }

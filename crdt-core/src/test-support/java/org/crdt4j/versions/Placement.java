@@ -21,6 +21,7 @@ enum Placement {
     ELEMENT_IN_DOCUMENT("set"),
     ITEM_OF_LIST("list"),
     ITEM_OF_MOVABLE_LIST("movable"),
+    ITEM_BY_ID("byId"),
     NESTED("nested"),
     NESTED_BY_KEY("byKey");
 

@@ -94,6 +94,31 @@ final class DocumentHistoryTest {
         }
     }
 
+    record OldTask(String id, String title) {}
+
+    record OldPlan(@MergeById("id") List<OldTask> tasks) {}
+
+    record Task(String key, String title) {}
+
+    record Plan(@MergeById("key") List<Task> steps) {}
+
+    @Test
+    void listWhoseNameAndIdAreRenamed_isSharedByBothVersions() {
+        withoutHistory.write(new OldPlan(List.of(new OldTask("a", "drain"))));
+        ReplicatedDocument plan = with(Codec.builder()
+                .register(Plan.class, 100, ClassHistory.start("tasks").renamed("tasks", "steps"))
+                .register(Task.class, 101, ClassHistory.start("id", "title").renamed("id", "key")));
+        assertEquals(new Plan(List.of(new Task("a", "drain"))), plan.read(Plan.class));
+
+        plan.write(new Plan(List.of(new Task("b", "seal"), new Task("a", "drain"))));
+        withoutHistory.write(new OldPlan(List.of(new OldTask("a", "drain it"))));
+        exchange();
+        assertEquals(new Plan(List.of(new Task("b", "seal"), new Task("a", "drain it"))), plan.read(Plan.class));
+        assertEquals(
+                new OldPlan(List.of(new OldTask("b", "seal"), new OldTask("a", "drain it"))),
+                withoutHistory.read(OldPlan.class));
+    }
+
     record Reused(String title, String name) {}
 
     @Test
