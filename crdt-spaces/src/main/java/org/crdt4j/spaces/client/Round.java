@@ -116,7 +116,8 @@ final class Round {
             restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
         }
         track.uploadFrom = server;
-        track.uploadEdits = edits;
+        track.uploadEdits =
+                track.retries.triedEdits; // the upload also has the changes that were made during the planning
         track.doneBytes = 0;
         track.totalBytes = track.parts.stream().mapToLong(each -> each.length).sum();
         if (!track.parts.isEmpty() && server.isEmpty()) {

@@ -289,7 +289,7 @@ final class RefusalsTest {
             ann.await("list", SyncStatus.State.STORED);
             questions.set(0);
             for (int edit = 0; edit < 10; edit++) {
-                list.counter("n").increment();
+                send(list, () -> list.counter("n").increment());
                 ann.await("list", SyncStatus.State.STORED);
             }
             assertEquals(10, questions.get());
