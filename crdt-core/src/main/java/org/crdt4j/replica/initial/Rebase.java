@@ -78,7 +78,8 @@ public final class Rebase {
             CausalCrdt<?, ?> is = mine == null ? null : mine.field(field).orElse(null);
             if (is != null && is.value().equals(was.value())) {
                 continue;
-            } else if (theirs.keys().contains(field)) {
+            }
+            if (theirs.keys().contains(field)) {
                 base.updateField(field, inBase -> theirs.updateField(field, inTheirs -> align(inBase, is, inTheirs)));
             } else if (is != null) {
                 theirs.updateField(field, inTheirs -> Restoring.restore(inTheirs, was));

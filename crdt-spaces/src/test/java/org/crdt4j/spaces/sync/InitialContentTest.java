@@ -267,6 +267,30 @@ final class InitialContentTest {
     }
 
     @Test
+    void contentThatARuleRefusesWaitsUntilTheServerHasIt() {
+        Server strict = devices.server(
+                database,
+                builder -> builder,
+                builder -> builder.rule((user, upload) ->
+                        upload.names().contains("price") ? Verdict.refuse("the office sets it") : Verdict.accept()));
+        Device ann = edited(
+                "ann",
+                tx -> {
+                    tx.list("list").add("milk");
+                    tx.register("price").assign(1);
+                },
+                space -> space.list("list").add("tea"));
+        ann.cable().leadTo(strict.endpoint());
+        ann.goOnline();
+        assertEquals("the office sets it", ann.await("s", State.REFUSED).reason());
+        assertEquals(Optional.empty(), strict.space("s").register("price").value());
+
+        strict.space("s").initialize(tx -> tx.register("price").assign(1));
+        ann.await("s", State.STORED);
+        assertEquals(List.of("milk", "tea"), strict.space("s").list("list").snapshot());
+    }
+
+    @Test
     void whatCouldNotBeOneCopyIsRefusedAndChangesNothing() {
         Space space = offline("ann", new MemoryStore()).space("s");
         List<Consumer<Transaction>> refused = List.of(
