@@ -12,11 +12,18 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.crdt4j.jdbc.JdbcStore;
+import org.crdt4j.server.SocketServer;
+import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.Verdict;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +113,35 @@ final class ClientsAcrossVersionsTest {
         assertValues(written, online.values(LIST));
         Waiting.untilEqual(List.of("unsent"), () -> server.words("never opened again"));
         assertEquals(List.of(), online.losses());
+    }
+
+    @Test
+    void oldClient_keepsWhatARuleRefuses_andGetsTheReason() {
+        try (Spaces spaces = Spaces.builder("office").store(new MemoryStore()).open();
+                SpaceEndpoint endpoint = SpaceEndpoint.builder(
+                                spaces, (token, handshake) -> Optional.of(token), (user, space) -> Access.WRITE)
+                        .rule((user, upload) -> upload.changes().toString().contains("secret")
+                                ? Verdict.refuse("no secrets")
+                                : Verdict.accept())
+                        .build();
+                SocketServer sockets = SocketServer.builder()
+                        .port(0)
+                        .endpoint("/spaces", endpoint)
+                        .start();
+                AnySpaces ann = oldClient("ann", sockets.port())) {
+            List<Object> heard = new CopyOnWriteArrayList<>();
+            spaces.space(LIST).onChange("", heard::add);
+            ann.add(LIST, "fine");
+            ann.sync(LIST);
+            ann.add(LIST, "secret");
+
+            Waiting.untilEqual("REFUSED unsent", () -> ann.status(LIST));
+            RuntimeException refusal = assertThrows(RuntimeException.class, () -> ann.sync(LIST));
+            assertTrue(refusal.toString().contains("no secrets"), refusal::toString);
+            assertEquals(List.of("fine", "secret"), ann.words(LIST));
+            Waiting.untilEqual(1, heard::size);
+            assertTrue(heard.toString().contains("fine"));
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
@@ -25,6 +26,7 @@ import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.replica.ObjectChange;
+import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -374,6 +376,41 @@ final class UploadRuleTest {
             assertEquals(
                     hasOwnChange ? 1 : 0, device.space(name).sync().setAside().size());
         }
+    }
+
+    @Test
+    void refusedInitialContentWaitsUntilTheServerHasIt() {
+        Consumer<Transaction> defaults = tx -> tx.document("job/1").write(ROOF);
+        Space space = ann.space("new");
+        space.initialize(defaults);
+        space.set("tags").add("mine");
+        assertEquals(
+                "clients cannot change 'price' of 'job/1'",
+                ann.await("new", SyncStatus.State.REFUSED).reason());
+        assertFalse(server.space("new").document("job/1").exists());
+
+        server.space("new").initialize(defaults);
+        Line.until(() -> {
+            ann.cable().fire(delay -> delay.toSeconds() < 5);
+            return server.space("new").set("tags").contains("mine");
+        });
+        assertEquals(ROOF, job(ann.synced("new")));
+        assertEquals(List.of(), space.sync().setAside());
+    }
+
+    @Test
+    void anotherProgramOnTheSameFileReturnsToTheValueOfTheServerToo() {
+        ann.goOffline("s");
+        assign(ann.space("s"), "price", 1L);
+        Processes.done(ann.space("s").confirm(() -> {}));
+        Cable cable = new Cable(server.endpoint());
+        cable.cut();
+        Device other = devices.device(() -> "ann", cable, ann.store());
+        assertEquals(1, job(other.space("s")).price());
+        ann.goOnline();
+        ann.synced("s");
+
+        Line.until(() -> job(other.space("s")).equals(ROOF));
     }
 
     @Test

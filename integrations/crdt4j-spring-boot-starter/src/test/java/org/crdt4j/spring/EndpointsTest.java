@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.socket.Handshake;
@@ -26,6 +27,8 @@ import org.crdt4j.spaces.socket.MemoryNetwork;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.UploadRule;
+import org.crdt4j.spaces.sync.Verdict;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.Order;
 
 /** The endpoints are never open by default. */
 final class EndpointsTest {
@@ -80,6 +84,58 @@ final class EndpointsTest {
                 turnedAway.orTimeout(1, TimeUnit.MINUTES).join();
                 assertTrue(logins.count() >= 1);
             }
+        }
+    }
+
+    static class Checked extends Database {
+
+        @Bean
+        SpaceAccess byToken() {
+            return new SpaceAccess() {
+                @Override
+                public Optional<Principal> authenticate(String token, Handshake handshake) {
+                    return Optional.of(() -> token);
+                }
+
+                @Override
+                public Access of(Principal user, String space) {
+                    return Access.WRITE;
+                }
+            };
+        }
+
+        @Bean
+        @Order(2)
+        UploadRule<Object> nothing() {
+            return (user, upload) -> Verdict.refuse("it is closed");
+        }
+
+        @Bean
+        @Order(1)
+        UploadRule<Principal> noPrices() {
+            return (user, upload) ->
+                    upload.names().contains("price") ? Verdict.refuse("not for " + user.getName()) : Verdict.accept();
+        }
+    }
+
+    @Test
+    void rulesForUploads_areBeans_andAreAskedInTheirOrder() {
+        try (ConfigurableApplicationContext application = Application.start(
+                        Checked.class, "crdt4j.spaces.enabled=true", "crdt4j.spaces.endpoint.path=/spaces");
+                Spaces ann = Spaces.builder("ann")
+                        .store(new MemoryStore())
+                        .server(
+                                new MemoryNetwork(application.getBean(SpaceEndpoint.class), ForkJoinPool.commonPool()),
+                                () -> "ann")
+                        .open()) {
+            Space job = ann.space("job");
+            Map.of("price", "not for ann", "title", "it is closed").forEach((name, reason) -> {
+                CompletableFuture<Void> stored =
+                        job.sync().confirm(() -> job.register(name).assign("1"));
+                RuntimeException refusal =
+                        assertThrows(RuntimeException.class, stored.orTimeout(1, TimeUnit.MINUTES)::join);
+                assertTrue(refusal.toString().contains(reason), refusal::toString);
+            });
         }
     }
 
