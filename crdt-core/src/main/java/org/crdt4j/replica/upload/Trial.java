@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -65,7 +66,7 @@ public final class Trial {
             SortedMap<String, Set<String>> types = new TreeMap<>();
             after.keySet().stream()
                     .filter(key -> !key.equals(Withdrawing.EMPTY_OBJECT)
-                            || !after.get(key).isEmpty())
+                            || !Objects.requireNonNull(after.get(key)).isEmpty())
                     .forEach(key -> types.computeIfAbsent(key.name(), name -> new TreeSet<>())
                             .add(key.type()));
             return types;

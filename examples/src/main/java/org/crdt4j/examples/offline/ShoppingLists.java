@@ -41,6 +41,7 @@ public final class ShoppingLists {
                             (user, list) -> (list.equals(FAMILY) && family.contains(user)) || list.equals(listOf(user))
                                     ? Access.WRITE
                                     : Access.NONE)
+                    .rule(new NoSweets())
                     .build();
             return new Server(
                     spaces,

@@ -58,6 +58,30 @@ final class OfflineCommandTest {
         }
     }
 
+    @Test
+    void aRefusedItem_isSetAside_andTheNextOneIsStored() throws Exception {
+        try (Family family = new Family()) {
+            family.switchNetwork("Ann", false);
+            family.add("Ann", "family", "Sweets");
+            family.add("Ann", "family", "Tea");
+            family.switchNetwork("Ann", true);
+            while (!family.view().stored().contains("Tea")) {
+                assertFalse(Thread.interrupted(), "the time of the test is over");
+                Thread.yield();
+            }
+
+            Family.View view = family.view();
+            Family.DeviceView ann = view.devices().get(0);
+            assertEquals(List.of("Milk", "Tea"), view.stored());
+            assertEquals(view.stored(), ann.family().items());
+            assertEquals(List.of("Sweets"), ann.setAside().get(0).items());
+            assertEquals(
+                    "The server has refused it: sweets belong on your own list",
+                    ann.setAside().get(0).reason());
+            assertFalse(view.history().toString().contains("Sweets"));
+        }
+    }
+
     private HttpResponse<String> post(FamilyPage page, String origin, String body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create(page.url() + "do"))
                 .header("Origin", origin)
