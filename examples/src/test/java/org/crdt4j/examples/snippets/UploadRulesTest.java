@@ -30,7 +30,7 @@ final class UploadRulesTest {
         return SpaceEndpoint.builder(spaces, users, (user, space) -> Access.WRITE)
                 .rule(UploadRule.documents("job/", Job.class))
                 .rule(UploadRule.readOnly("job/", Job.class, "price"))
-                .rule(UploadRulesTest::notAfterApproval)
+                .rule((user, upload) -> notAfterApproval(user, upload))
                 .build();
         // end
     }
