@@ -2,8 +2,11 @@
 package org.crdt4j.spaces.client;
 
 import java.util.List;
+import java.util.Set;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.InitialContent;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.initial.Claims;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Capability;
@@ -16,7 +19,23 @@ final class OwnDefaults {
     static final SyncReason OLD_SERVER = new SyncReason(
             SyncReason.Kind.OTHER, "the space has initial content, which needs a server of crdt4j 0.4.0 or later");
 
+    static final SyncReason RIVAL =
+            new SyncReason(SyncReason.Kind.OTHER, "the server has got other initial content for an object meanwhile");
+
     private OwnDefaults() {}
+
+    /** Whether work that was set aside would give an object of a space a second initial content. */
+    static boolean hasRival(LoadedSpace loaded, List<byte[]> work) {
+        VersionVector present = loaded.replica().version();
+        Set<Long> initialised = InitialContent.objectsOf(present);
+        List<byte[]> plain = work.stream()
+                .filter(message -> message[0] == Codec.FORMAT_VERSION)
+                .toList();
+        return ReplicaLog.of(loaded.replica()).lastEventsIn(plain).origins().stream()
+                .anyMatch(origin -> InitialContent.isContent(origin)
+                        && present.get(origin) == 0
+                        && initialised.contains(InitialContent.objectOf(origin)));
+    }
 
     /** Applies and stores an answer, and withdraws initial content that came too late. Returns why some of it was not applied, or null. */
     static @Nullable String receive(Client client, LoadedSpace loaded, List<byte[]> answer, VersionVector server) {

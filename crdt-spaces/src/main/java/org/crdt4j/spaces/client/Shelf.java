@@ -169,6 +169,8 @@ final class Shelf {
             if (work.generation() >= 0 && work.generation() != generation) {
                 SyncReason reason = work.generation() < generation ? Reasons.DELETED : Reasons.RESTORED;
                 write(work.mark(), work.withReason(reason).toBytes(), changes);
+            } else if (OwnDefaults.hasRival(loaded, Entries.unpack(changes))) {
+                write(work.mark(), work.withReason(OwnDefaults.RIVAL).toBytes(), changes);
             } else if (loaded.replica().version().covers(work.base())) {
                 track.edited(); // first, so that the status is never STORED while the space shows the changes
                 if (loaded.receive(Entries.unpack(changes)) == null) {

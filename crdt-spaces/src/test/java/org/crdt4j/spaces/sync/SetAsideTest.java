@@ -38,6 +38,8 @@ import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unsent changes outlive their space, and a store belongs to one user. */
 final class SetAsideTest {
@@ -162,6 +164,41 @@ final class SetAsideTest {
         grant(Access.WRITE);
         until(() -> again.spaces().sync().report().state() == State.STORED);
         assertServerHasBoth();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Plan:"})
+    void initialContentInRevokedWorkIsNotDoubled(String ofAnn) {
+        bobWorksOffline();
+        bob.space("job").initialize(tx -> tx.text("plan").append("Plan:"));
+        stored(bob.space("job"), () -> bob.space("job").text("plan").append(" paint"));
+        revoke();
+        if (!ofAnn.isEmpty()) {
+            ann.space("job").initialize(tx -> tx.text("plan").append(ofAnn));
+            ann.synced("job");
+        }
+        grant(Access.WRITE);
+        until(() -> bob.spaces().sync().setAside().isEmpty());
+        String plan = bob.synced("job").text("plan").toString();
+        assertServerHasBoth();
+        assertEquals(plan, server.space("job").text("plan").toString());
+        assertEquals(ofAnn.isEmpty() ? "Plan:" : ofAnn, plan.replace(" paint", ""));
+        assertTrue(plan.contains(" paint"), plan);
+    }
+
+    @Test
+    void revokedWorkStaysAsideIfTheServerHasGotOtherInitialContent() {
+        bobWorksOffline();
+        bob.space("job").initialize(tx -> tx.text("plan").append("Plan:"));
+        stored(bob.space("job"), () -> bob.space("job").text("plan").append(" paint"));
+        revoke();
+        ann.space("job").initialize(tx -> tx.text("plan").append("Another plan:"));
+        ann.synced("job");
+        grant(Access.WRITE);
+
+        assertEquals("Another plan:", bob.synced("job").text("plan").toString());
+        assertEquals(
+                "Plan: paint", onlyWork(bob, Kind.OTHER).read().text("plan").toString());
     }
 
     @Test
