@@ -125,7 +125,8 @@ public final class InitialContent {
                 Message.Push skipped = events.skipped(entry);
                 if (done.contains(objectOf(skipped.origin()))) {
                     continue;
-                } else if (!exists(entry.name())) {
+                }
+                if (!exists(entry.name())) {
                     events.content(entry, isClient).ifPresent(push -> pushes.put(entry.name(), push));
                 } else if (entry.type() instanceof CausalType<?, ?, ?> && find(skipped.row()) != null) {
                     pushes.put(entry.name(), skipped); // objects without dots are never dropped, and need no record
@@ -191,7 +192,8 @@ public final class InitialContent {
                 boolean hasRival = initialised.contains(objectOf(content.origin()));
                 if (entry == null || !(hasRival || arriving.contains(entry.name()))) {
                     continue;
-                } else if (hasRival && entry.operations().isPresent()) {
+                }
+                if (hasRival && entry.operations().isPresent()) {
                     throw new IllegalStateException("the server has other initial content for '" + entry.name()
                             + "', and operation-based objects cannot merge that: call sync().reset(), which returns"
                             + " the content of this device");
