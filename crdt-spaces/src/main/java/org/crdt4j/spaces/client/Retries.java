@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.client;
 
 import java.time.Duration;
+import java.util.Objects;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ final class Retries {
 
     /** Lifts the refusal of a space if another attempt is due. */
     void liftIfDue(Track track) {
-        boolean hasChanged = track.edits.get() != triedEdits || !track.uploadFrom.equals(track.server);
+        boolean hasChanged = track.edits.get() != triedEdits || !Objects.equals(track.server, track.uploadFrom);
         if (track.refusal != null && (isLongPauseOver || (isShortPauseOver && hasChanged))) {
             retried = track.refusal;
             track.refusal = null;
