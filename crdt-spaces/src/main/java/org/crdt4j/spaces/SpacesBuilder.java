@@ -46,8 +46,7 @@ public final class SpacesBuilder {
     private Duration patience = Duration.ofSeconds(30);
     private boolean reclaimsRights;
     private @Nullable Duration history;
-    private Consumer<? super LostChangesException> onLost =
-            lost -> Diagnostics.LOGGER.log(Level.ERROR, lost.getMessage());
+    private Consumer<? super LostChangesException> onLost = this::logLoss;
 
     SpacesBuilder(String name) {
         this.name = Store.checkName(Objects.requireNonNull(name, "name"));
@@ -216,6 +215,20 @@ public final class SpacesBuilder {
         positive(time, "keepHistory");
         history = time;
         return this;
+    }
+
+    private void logLoss(LostChangesException lost) {
+        boolean hasLeft = lost.reason() == LostChangesException.Reason.REVOKED
+                || lost.reason() == LostChangesException.Reason.DELETED;
+        if (server != null && hasLeft) {
+            Diagnostics.LOGGER.log(
+                    Level.WARNING,
+                    "space ''{0}'' has left the device with unsent changes ({1}): see sync().setAside()",
+                    lost.space(),
+                    lost.reason());
+        } else {
+            Diagnostics.LOGGER.log(Level.ERROR, lost.getMessage());
+        }
     }
 
     /* a decade stands for no limit, and still fits into nanoseconds */
