@@ -85,7 +85,7 @@ final class Family implements AutoCloseable {
         return device;
     }
 
-    private Space list(String user, String which) {
+    Space list(String user, String which) {
         return device(user)
                 .lists
                 .space(

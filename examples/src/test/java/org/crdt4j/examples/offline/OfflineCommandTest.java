@@ -65,10 +65,7 @@ final class OfflineCommandTest {
             family.add("Ann", "family", "Sweets");
             family.add("Ann", "family", "Tea");
             family.switchNetwork("Ann", true);
-            while (!family.view().stored().contains("Tea")) {
-                assertFalse(Thread.interrupted(), "the time of the test is over");
-                Thread.yield();
-            }
+            family.list("Ann", "family").sync().synced().get();
 
             Family.View view = family.view();
             Family.DeviceView ann = view.devices().get(0);
