@@ -17,6 +17,7 @@ import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.store.Store;
 
 /** A device with a client of a {@link TestServer}. It has a store that survives restarts, and a network with a switch. */
+@SuppressWarnings("exports") // only users of crdt-spaces come here, and the others must not need it to compile
 public final class TestClient implements AutoCloseable {
 
     private static final long PATIENCE_SECONDS = 60;

@@ -37,6 +37,7 @@ import org.crdt4j.spaces.sync.Access;
  *
  * <p>Use a server and its clients from one thread. The spaces that they return are thread-safe.
  */
+@SuppressWarnings("exports") // only users of crdt-spaces come here, and the others must not need it to compile
 public final class TestServer implements AutoCloseable {
 
     /* Idle threads end by themselves. */
