@@ -7,9 +7,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.Path;
 import org.crdt4j.document.Policy;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReplicaObjects;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +42,31 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
             }
             for (Map.Entry<String, Function<Document, @Nullable Object>> reader : readers.entrySet()) {
                 Object before = read(upload.before(), name, reader.getValue());
-                if (!Objects.deepEquals(before, read(upload.after(), name, reader.getValue()))) {
+                if (hasOverruledWrite(upload, name, reader.getKey())
+                        || !Objects.deepEquals(before, read(upload.after(), name, reader.getValue()))) {
                     return Verdict.refuse("clients cannot change '" + reader.getKey() + "' of '" + name + "'");
                 }
             }
         }
         return Verdict.accept();
+    }
+
+    /* A write that loses against a later one changes no value, but listeners would hear of it. */
+    private static boolean hasOverruledWrite(Upload upload, String name, String component) {
+        for (ObjectChange<?> change : upload.changes()) {
+            if (change.name().equals(name) && change.change() instanceof MapChange<?, ?> fields) {
+                for (Map.Entry<?, ?> field : fields.updated().entrySet()) {
+                    if (field.getKey() instanceof Path path
+                            && (String.join(".", path.names()) + ".").startsWith(component + ".")
+                            && field.getValue() instanceof Optional<?> report
+                            && report.orElse(null) instanceof RegisterChange<?> register
+                            && !register.overruled().isEmpty()) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
     }
 
     /* A component that cannot be read is represented by the reason, so that damaging it counts as a change. */

@@ -275,6 +275,19 @@ final class UploadRuleTest {
     }
 
     @Test
+    void aWriteOfAProtectedComponentIsRefusedAlthoughALaterOneOverrulesIt() {
+        ann.goOffline("s");
+        assign(ann.space("s"), "price", 666L);
+        long written = System.currentTimeMillis();
+        Line.until(() -> System.currentTimeMillis() > written + 1);
+        assign(server.space("s"), "price", 300L);
+        ann.goOnline();
+
+        assertEquals(300, job(ann.synced("s")).price());
+        assertEquals(List.of("clients cannot change 'price' of 'job/1'"), reasons(ann));
+    }
+
+    @Test
     void anUploadInPartsLosesOnlyItsRefusedChange() {
         ann.goOffline("s");
         for (int index = 0; index < 8; index++) {
