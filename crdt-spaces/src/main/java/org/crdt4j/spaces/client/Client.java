@@ -224,6 +224,9 @@ public final class Client {
                     track.waiting.removeIf(CompletableFuture::isDone); // cancelled, or out of time
                     track.waiting.add(future);
                     connection.retryAfterConflict();
+                    if (!track.mayWrite && track.hasUnsent()) {
+                        track.server = null; // the next request asks whether the user may write by now
+                    }
                     track.refusal = null; // its cause may be gone
                     track.isOutdated = true;
                     rounds.consider(track);

@@ -138,6 +138,19 @@ final class ReportsTest {
     }
 
     @Test
+    void sendAllAsksWhetherTheUserMayWriteByNow() {
+        devices.access.put("ann news", Access.READ);
+        add(ann.space("news"), "milk");
+        ann.await("news", State.REFUSED);
+        assertEquals(Kind.READ_ONLY, kindOf(ann.spaces().sync().sendAll(HOUR)));
+
+        devices.access.remove("ann news");
+        done(ann.spaces().sync().sendAll(HOUR));
+
+        assertEquals(Set.of("milk"), items(server.space("news")));
+    }
+
+    @Test
     void sendAllSendsWhatItCanAndNamesTheRest() {
         devices.access.put("ann news", Access.READ);
         devices.access.put("ann foreign", Access.NONE);

@@ -165,6 +165,8 @@ final class OfflineAppsTest {
         ann.sync().onReport(report -> {
             if (report.hasReason(SyncReason.Kind.LOGIN_NEEDED)) {
                 show.accept("Please log in"); // then call ann.reconnect()
+            } else if (report.setAside() > 0) {
+                show.accept("Some of your work could not be sent");
             } else {
                 show.accept(report.status().hasUnsent() ? "Not saved yet" : "All saved");
             }
