@@ -175,6 +175,16 @@ final class Component {
         return isRecord() && !optional ? field.nested().absent(depth + 1) : orElse;
     }
 
+    /** Returns the names under which its field may be stored. */
+    List<String> storedNames() {
+        return history.names();
+    }
+
+    /** Whether a field of some kind under one of its names may be its own, or that of a component which it has replaced. */
+    boolean mayBeStoredAs(Kind stored) {
+        return stored == kind || field.compound() != null || history.replacesRemoved();
+    }
+
     /** Returns the policy of a component that {@linkplain #isRecord is a record}. */
     Policy<?> nested() {
         return field.nested();

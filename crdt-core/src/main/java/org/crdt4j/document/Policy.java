@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
@@ -248,6 +249,30 @@ public final class Policy<R extends Record> {
             found = found.nested().named(name);
         }
         return document -> document.bound(this).valueAt(document, names);
+    }
+
+    /** Returns the components whose names have a field of another kind in a document, with dots for those of nested records. */
+    @InternalApi
+    public Set<String> misfitsIn(Document document) {
+        Set<String> misfits = new TreeSet<>();
+        document.bound(this).addMisfits(document, "", misfits);
+        return misfits;
+    }
+
+    private void addMisfits(Document document, String prefix, Set<String> misfits) {
+        for (Field field : document.keys()) {
+            List<Component> owners = components.stream()
+                    .filter(component -> component.storedNames().contains(field.name()))
+                    .toList();
+            boolean fits = owners.stream().anyMatch(owner -> owner.mayBeStoredAs(field.kind()));
+            for (Component owner : owners) {
+                if (!fits) {
+                    misfits.add(prefix + owner.name());
+                } else if (owner.isRecord() && document.field(field).orElse(null) instanceof Document inner) {
+                    owner.nested().addMisfits(inner, prefix + owner.name() + ".", misfits);
+                }
+            }
+        }
     }
 
     private Component named(String name) {

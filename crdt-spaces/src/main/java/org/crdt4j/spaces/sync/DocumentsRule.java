@@ -3,6 +3,9 @@ package org.crdt4j.spaces.sync;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.Policy;
 import org.crdt4j.replica.ReplicaObjects;
@@ -27,6 +30,11 @@ final class DocumentsRule<U> implements UploadRule<U> {
             } else if (!upload.hasType(name, Document.type())) {
                 return Verdict.refuse("'" + name + "' must be a document");
             }
+            Optional<String> misfit = newMisfits(upload, name, type).findFirst();
+            if (misfit.isPresent()) {
+                return Verdict.refuse("'" + name + "' is not a valid " + type.getSimpleName() + ": '" + misfit.get()
+                        + "' is written as another kind of field");
+            }
             /* A fault that the document already has is not that of this change. */
             Optional<String> fault = faultOf(upload.after(), name);
             if (fault.isPresent() && !fault.equals(faultOf(upload.before(), name))) {
@@ -34,6 +42,13 @@ final class DocumentsRule<U> implements UploadRule<U> {
             }
         }
         return Verdict.accept();
+    }
+
+    /** Returns the components under whose names an upload has created fields of other kinds. Reading the record would ignore these. */
+    static Stream<String> newMisfits(Upload upload, String name, Class<? extends Record> type) {
+        Function<Document, Set<String>> misfits = Policy.of(type)::misfitsIn;
+        return upload.after().document(name).read(misfits).stream()
+                .filter(path -> !upload.before().document(name).read(misfits).contains(path));
     }
 
     private Optional<String> faultOf(ReplicaObjects objects, String name) {

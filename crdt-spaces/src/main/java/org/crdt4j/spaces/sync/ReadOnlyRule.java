@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class ReadOnlyRule<U> implements UploadRule<U> {
 
     private final String prefix;
+    private final Class<? extends Record> type;
     private final Map<String, Function<Document, @Nullable Object>> readers = new LinkedHashMap<>();
 
     ReadOnlyRule(String prefix, Class<? extends Record> type, List<String> components) {
         this.prefix = Objects.requireNonNull(prefix, "prefix");
+        this.type = type;
         if (components.isEmpty()) {
             throw new IllegalArgumentException(
                     "name the components of " + type.getSimpleName() + " that are read-only");
@@ -40,9 +42,12 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
             } else if (!upload.hasType(name, Document.type())) {
                 return Verdict.refuse("'" + name + "' must be a document");
             }
+            List<String> misfits = DocumentsRule.newMisfits(upload, name, type).toList();
             for (Map.Entry<String, Function<Document, @Nullable Object>> reader : readers.entrySet()) {
                 Object before = read(upload.before(), name, reader.getValue());
-                if (hasOverruledWrite(upload, name, reader.getKey())
+                if (misfits.stream()
+                                .anyMatch(path -> isWithin(path, reader.getKey()) || isWithin(reader.getKey(), path))
+                        || hasOverruledWrite(upload, name, reader.getKey())
                         || !Objects.deepEquals(before, read(upload.after(), name, reader.getValue()))) {
                     return Verdict.refuse("clients cannot change '" + reader.getKey() + "' of '" + name + "'");
                 }
@@ -51,13 +56,17 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
         return Verdict.accept();
     }
 
+    private static boolean isWithin(String path, String component) {
+        return path.equals(component) || path.startsWith(component + ".");
+    }
+
     /* A write that loses against a later one changes no value, but listeners would hear of it. */
     private static boolean hasOverruledWrite(Upload upload, String name, String component) {
         for (ObjectChange<?> change : upload.changes()) {
             if (change.name().equals(name) && change.change() instanceof MapChange<?, ?> fields) {
                 for (Map.Entry<?, ?> field : fields.updated().entrySet()) {
                     if (field.getKey() instanceof Path path
-                            && (String.join(".", path.names()) + ".").startsWith(component + ".")
+                            && isWithin(String.join(".", path.names()), component)
                             && field.getValue() instanceof Optional<?> report
                             && report.orElse(null) instanceof RegisterChange<?> register
                             && !register.overruled().isEmpty()) {

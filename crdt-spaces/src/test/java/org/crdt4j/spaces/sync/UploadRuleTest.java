@@ -288,6 +288,37 @@ final class UploadRuleTest {
     }
 
     @Test
+    void aFieldOfAnotherKindUnderTheNameOfAComponentIsRefusedByEachReadyRule() {
+        var job = ann.space("s").document("job/1");
+        assertEquals(
+                "'job/1' is not a valid Job: 'price' is written as another kind of field",
+                refusalOf(ann, () -> job.update(it -> it.at("price").increment(666)))
+                        .message());
+        assertEquals(
+                "'job/1' is not a valid Job: 'customer.name' is written as another kind of field",
+                refusalOf(ann, () -> job.update(it -> it.at("customer", "name").increment(1)))
+                        .message());
+        assertTrue(refusalOf(ann, () -> assign(ann.space("s"), "notes", 42))
+                .message()
+                .contains("'notes'"));
+        assertEquals(List.of(), heard);
+
+        Server other = devices.server(
+                new MemoryStore(),
+                settings -> settings,
+                endpoint -> endpoint.rule(UploadRule.readOnly("job/", Job.class, "price")));
+        Device cy = devices.device("cy", other);
+        assertEquals(
+                "clients cannot change 'price' of 'job/1'",
+                refusalOf(
+                                cy,
+                                () -> cy.space("s")
+                                        .document("job/1")
+                                        .update(it -> it.at("price").increment(666)))
+                        .message());
+    }
+
+    @Test
     void anUploadInPartsLosesOnlyItsRefusedChange() {
         ann.goOffline("s");
         for (int index = 0; index < 8; index++) {
