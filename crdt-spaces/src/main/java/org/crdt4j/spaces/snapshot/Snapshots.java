@@ -70,7 +70,16 @@ public final class Snapshots {
         request(space);
     }
 
+    /* A client can withdraw a refused change only from its log. It asks again when it has sent everything. */
+    private boolean isPutOff(String space, long logBytes) {
+        return hasUnsent.test(space) && logBytes < DeviceLog.UNSENT_BYTES;
+    }
+
     private void make(String space) {
+        LoadedSpace present = spaces.cache.peek(space);
+        if (present != null && isPutOff(space, present.tail())) {
+            return; // before the log is read, since a busy client asks after each upload
+        }
         boolean isRequired = required.remove(space);
         forget(space);
         LoadedSpace loaded = spaces.cache.peek(space);
@@ -79,8 +88,7 @@ public final class Snapshots {
         long bytes = whole.snapshotBytes;
         if (LogTail.isWorthASnapshot(whole) || (isRequired && whole.changes > 0)) {
             LogRead source = fromMemory(space, whole);
-            /* A client can withdraw a refused change only from its log. It asks again when it has sent everything. */
-            if (hasUnsent.test(space) && whole.changeBytes < DeviceLog.UNSENT_BYTES) {
+            if (isPutOff(space, Math.max(tail, whole.changeBytes))) { // the application has made a change meanwhile
                 return;
             }
             List<byte[]> state = copies.stateOf(space, source, copy -> compact(space, copy));
