@@ -8,6 +8,7 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.internal.RollbackActions;
 import org.crdt4j.internal.Tentative;
 
@@ -58,6 +59,11 @@ final class UpdateContext extends RollbackActions implements ReplicaContext {
     @Override
     public DeclaredChanges declaredChanges() {
         return root.declaredChanges();
+    }
+
+    @Override
+    public RightsRule rightsRule() {
+        return root.rightsRule();
     }
 
     @Override
