@@ -127,6 +127,9 @@ public final class KeyOrder {
         int index = list.indexOfKey(key);
         if (index < 0) {
             list.insert(place, key, key);
+        } else if (index == place || index == place - 1) {
+            /* The key may be left over from a removed item. Without a write, a concurrent removal of that item would take the new one's key. */
+            list.set(index, key);
         } else {
             list.move(index, index < place ? place - 1 : place);
         }
