@@ -38,17 +38,15 @@ class EndpointsConfiguration {
         @Bean
         @ConditionalOnMissingBean
         SpaceEndpoint crdt4jSpaceEndpoint(
-                @Nullable Spaces spaces,
-                @Nullable SpaceAccess access,
-                @Nullable UserSpaces lists,
+                ObjectProvider<Spaces> spaces,
+                ObjectProvider<SpaceAccess> access,
+                ObjectProvider<UserSpaces> lists,
                 ObjectProvider<UploadRule<? super Principal>> uploadRules) {
             SpaceAccess rules =
                     required(access, CLIENTS + " needs a SpaceAccess bean, which says who may use which space");
             SpaceEndpoint.Builder<Principal> endpoint = SpaceEndpoint.builder(
                     required(spaces, CLIENTS + " needs crdt4j.spaces.enabled=true"), rules::authenticate, rules::of);
-            if (lists != null) {
-                endpoint.spacesOf(lists::of);
-            }
+            lists.ifAvailable(list -> endpoint.spacesOf(list::of));
             uploadRules.orderedStream().forEach(endpoint::rule);
             return endpoint.build();
         }
@@ -67,14 +65,15 @@ class EndpointsConfiguration {
         @Bean
         @ConditionalOnMissingBean
         YEditors crdt4jEditors(
-                @Nullable Spaces spaces,
-                @Nullable Replica replica,
-                @Nullable EditorAccess access,
+                ObjectProvider<Spaces> spaces,
+                ObjectProvider<Replica> replica,
+                ObjectProvider<EditorAccess> access,
                 CrdtProperties properties) {
             EditorAccess rules =
                     required(access, EDITORS + " needs an EditorAccess bean, which says who may open which document");
-            YEditors.Builder builder = spaces != null
-                    ? YEditors.builder(spaces)
+            Spaces open = spaces.getIfAvailable();
+            YEditors.Builder builder = open != null
+                    ? YEditors.builder(open)
                     : YEditors.builder(required(replica, EDITORS + " needs spaces or a replica"));
             if (properties.editors().keepDeleted()) {
                 builder.keepDeleted();
@@ -134,7 +133,9 @@ class EndpointsConfiguration {
         throw new IllegalStateException(EDITORS + " needs the dependency org.crdt4j:crdt-yjs");
     }
 
-    private static <T> T required(@Nullable T bean, String complaint) {
+    /* Spring Boot 3 does not take a parameter with the annotation of JSpecify for an optional one. */
+    private static <T> T required(ObjectProvider<T> provider, String complaint) {
+        T bean = provider.getIfAvailable();
         if (bean == null) {
             throw new IllegalStateException(complaint);
         }
