@@ -207,10 +207,11 @@ public final class Client {
      *
      * @param edits the count of the local changes for which it waits, or {@link Track#NO_EDIT}
      */
-    void await(Track track, int drops, long edits, CompletableFuture<Void> future) {
+    void await(Track track, int drops, boolean hasChanges, long edits, CompletableFuture<Void> future) {
         post(
                 () -> {
-                    if (track.drops.get() != drops) {
+                    /* A caller who only waits for the server's state has lost nothing if the space has started again meanwhile. */
+                    if (track.drops.get() != drops && (hasChanges || !track.wasRestarted())) {
                         track.fail(future, track.dropReason);
                         return;
                     } else if (track.joinUpload(edits, future)) {

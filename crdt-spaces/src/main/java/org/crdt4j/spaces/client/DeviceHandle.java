@@ -64,7 +64,7 @@ final class DeviceHandle implements DeviceSync {
             if (track.hasUnsent() || client.shelf.awaitsAccess(track.space)) {
                 CompletableFuture<Void> part = new CompletableFuture<>();
                 parts.put(track, part);
-                client.await(track, track.drops.get(), Track.NO_EDIT, part);
+                client.await(track, track.drops.get(), true, Track.NO_EDIT, part);
             }
         }
         if (!parts.isEmpty()) {

@@ -88,12 +88,18 @@ final class Handle implements SpaceSync {
         Track track = client.track(space);
         long before = track.edits.get();
         int drops = track.drops.get();
+        boolean hadUnsent = track.hasUnsent();
         CompletableFuture<Void> future = new CompletableFuture<>();
         CompletableFuture<Void> onDevice = client.spaces.confirm(space, changes);
         long edits = track.edits.get();
         var unused = onDevice.whenComplete((stored, failure) -> {
             if (failure == null) {
-                client.await(track, drops, mayJoinUpload && edits > before ? edits : Track.NO_EDIT, future);
+                client.await(
+                        track,
+                        drops,
+                        hadUnsent || edits > before,
+                        mayJoinUpload && edits > before ? edits : Track.NO_EDIT,
+                        future);
             } else {
                 Throwable cause = failure.getCause() == null ? failure : failure.getCause();
                 track.fail(future, Reasons.ofDevice(cause, String.valueOf(cause.getMessage())));

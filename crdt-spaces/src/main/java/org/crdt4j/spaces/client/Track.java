@@ -54,7 +54,7 @@ final class Track {
     /** Counts the local changes. The server has all while the two are equal. */
     final AtomicLong edits = new AtomicLong();
 
-    long sentEdits;
+    volatile long sentEdits;
 
     /** The count of the changes that are in the present upload. */
     long uploadEdits;
@@ -128,6 +128,11 @@ final class Track {
 
     boolean hasUnsent() {
         return edits.get() != sentEdits;
+    }
+
+    /** Returns whether it was last dropped in order to get it again from a server that has deleted it or was restored. */
+    boolean wasRestarted() {
+        return dropReason.kind() == SyncReason.Kind.DELETED || dropReason.kind() == SyncReason.Kind.RESTORED;
     }
 
     /** Records a local change. Thread-safe. */
