@@ -352,7 +352,10 @@ public final class Codec {
         /**
          * Registers a class of application values.
          *
-         * @param type an enum, a record, or a class with a constructor without parameters
+         * <p>A Kotlin data class is stored as the same record is, unless it has a constructor without parameters, as it does if all its
+         * parameters have defaults. Such a class is a plain class here; {@code register<T>(id)} of crdt-kotlin stores it as a record.
+         *
+         * @param type an enum, a record, a Kotlin data class, or a class with a constructor without parameters
          * @param id its number, at least {@link #FIRST_ID}; the same at every replica, and never reused for another class
          * @throws IllegalArgumentException if the class cannot be used, or if the class or the number is already registered
          */
@@ -372,6 +375,15 @@ public final class Codec {
         public Builder register(Class<?> type, int id, ClassHistory history) {
             Objects.requireNonNull(history, "history");
             return add(type, id, () -> KnownClass.of(type, id, history));
+        }
+
+        /** Registers an enum, a record or a Kotlin data class, and never takes a data class for a plain class. */
+        @InternalApi
+        public Builder registerAsRecord(Class<?> type, int id, @Nullable ClassHistory history) {
+            return add(
+                    type,
+                    id,
+                    () -> type.isEnum() ? KnownClass.of(type, id, history) : RecordClass.of(type, id, history));
         }
 
         /**

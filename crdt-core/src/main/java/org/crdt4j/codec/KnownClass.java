@@ -5,6 +5,7 @@ import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /** A registered class of the application, with the format of its instances. */
@@ -32,7 +33,7 @@ sealed interface KnownClass extends ValueFormat<Object> permits EnumClass, Recor
             }
             return EnumClass.of(type, id, EnumHistory.start());
         }
-        if (type.isRecord()) {
+        if (RecordType.isRecord(type) || (RecordType.isDataClass(type) && !PlainClass.takes(type, history))) {
             return RecordClass.of(type, id, history);
         }
         boolean isPlain = !type.isInterface()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,36 @@ record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firs
                 type,
                 objects,
                 objects.fieldNames().stream().map(firstNames::get).toList());
+    }
+
+    /** Returns whether a data class is a plain class by its registration, as it has been since 0.1.0. */
+    static boolean takes(Class<?> dataClass, @Nullable ClassHistory history) {
+        return Arrays.stream(dataClass.getDeclaredConstructors()).anyMatch(each -> each.getParameterCount() == 0)
+                && (history == null || history.present().stream().allMatch(name -> name.contains(".")));
+    }
+
+    /** Returns the form in which a data class was stored as a plain class; null if it had none, or if it has changed since. */
+    static @Nullable PlainClass formerly(Class<?> dataClass, int id, ClassHistory history) {
+        if (!takes(dataClass, null)) {
+            return null;
+        }
+        String prefix = dataClass.getSimpleName() + ".";
+        Map<String, String> firstNames = new HashMap<>();
+        for (ClassHistory.Part part : history.parts()) {
+            if (part.isAdded() || part.fate() != ClassHistory.Fate.PRESENT) {
+                return null;
+            }
+            firstNames.put(prefix + part.name(), prefix + part.first());
+        }
+        PlainObjects objects;
+        try {
+            objects = PlainObjects.of(dataClass, name -> firstNames.getOrDefault(name, name));
+        } catch (IllegalArgumentException neverPlain) {
+            return null;
+        }
+        /* a property in the body was stored, and would be lost when the value is written again */
+        boolean hasOnlyComponents = firstNames.keySet().equals(Set.copyOf(objects.fieldNames()));
+        return hasOnlyComponents ? new PlainClass(id, dataClass, objects, objects.fieldNames()) : null;
     }
 
     @Override

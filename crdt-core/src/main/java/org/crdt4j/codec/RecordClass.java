@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -12,10 +10,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.crdt4j.codec.Remainders.Remainder;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
-/** A record, stored component by component, and created with its constructor and the checks in it. */
-record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<RecordPlace> places) implements KnownClass {
+/**
+ * A record or a data class, stored component by component, and created with its constructor and the checks in it. {@code formerly} reads
+ * the values of a data class that were stored while it was registered as a plain class.
+ */
+record RecordClass(
+        int id,
+        Class<?> type,
+        RecordType description,
+        List<RecordPlace> places,
+        @Nullable PlainClass formerly) implements KnownClass {
 
     /* Trailing components that were added later are left out if they have their default value. So a value that an older version can
      * represent has the same bytes as when that version writes it, and equal states have equal bytes, whichever version writes them. */
@@ -23,25 +30,13 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
     private static final int MAX_PLACES = 4_096;
 
     static RecordClass of(Class<?> type, int id, @Nullable ClassHistory history) {
-        RecordComponent[] components = type.getRecordComponents();
+        RecordType description = RecordType.of(type);
         ClassHistory known = history != null
                 ? history
-                : ClassHistory.start(
-                        Arrays.stream(components).map(RecordComponent::getName).toArray(String[]::new));
-        List<RecordPlace> places = RecordPlace.of(type, components, known);
-        try {
-            Constructor<?> constructor = type.getDeclaredConstructor(
-                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            for (RecordComponent component : components) {
-                component.getAccessor().setAccessible(true);
-            }
-            return new RecordClass(id, type, constructor, places);
-        } catch (ReflectiveOperationException | RuntimeException inaccessible) {
-            throw new IllegalArgumentException(
-                    "cannot use " + type.getName() + ": its module has to open its package to org.crdt4j.core",
-                    inaccessible);
-        }
+                : ClassHistory.start(description.names().toArray(new String[0]));
+        List<RecordPlace> places = RecordPlace.of(type, description, known);
+        return new RecordClass(
+                id, type, description, places, description.isDataClass() ? PlainClass.formerly(type, id, known) : null);
     }
 
     @Override
@@ -120,7 +115,7 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
         int size = (int) bytes.readCount(MAX_PLACES);
         bytes.require(size);
         checkSize(size);
-        @Nullable Object[] components = new Object[constructor.getParameterCount()];
+        @Nullable Object[] components = new Object[description.parts().size()];
         byte @Nullable [][] unknown = null;
         int unknownItems = 0;
         ValueReader.Doubt outer = in.doubt();
@@ -160,7 +155,7 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
         }
         byte[][] stored = Objects.requireNonNull(remainder.parts());
         BitSet changedPlaces = new BitSet();
-        @Nullable Object[] components = new Object[constructor.getParameterCount()];
+        @Nullable Object[] components = new Object[description.parts().size()];
         for (int index = 0; index < places.size(); index++) {
             RecordPlace place = places.get(index);
             Object old = place.valueOf(earlier);
@@ -198,7 +193,7 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
 
     private Object construct(@Nullable Object[] components) {
         try {
-            return constructor.newInstance(components);
+            return description.construct(components);
         } catch (InvocationTargetException thrown) {
             if (thrown.getCause() instanceof VirtualMachineError error) {
                 throw error;
@@ -207,8 +202,6 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
                     this, "is refused by the constructor here", Objects.requireNonNullElse(thrown.getCause(), thrown));
         } catch (IllegalArgumentException mismatch) {
             throw Refusals.refused(this, "has components of other types than " + describe(), mismatch);
-        } catch (InstantiationException | IllegalAccessException impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 }

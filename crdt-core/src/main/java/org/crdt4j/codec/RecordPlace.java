@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
 import org.crdt4j.internal.CollectionConverter;
+import org.crdt4j.internal.RecordPart;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /** One position in the stored form of a record: an existing or a removed component. */
@@ -17,22 +16,21 @@ final class RecordPlace {
 
     private final Part part;
     private final int index;
-    private final @Nullable Method accessor;
+    private final @Nullable RecordPart component;
     private final Class<?> held;
     private volatile byte @Nullable [] standIn;
 
-    private RecordPlace(Part part, int index, @Nullable Method accessor) {
+    private RecordPlace(Part part, int index, @Nullable RecordPart component) {
         this.part = part;
         this.index = index;
-        this.accessor = accessor;
-        this.held = accessor == null ? Object.class : Boxes.of(accessor.getReturnType());
+        this.component = component;
+        this.held = component == null ? Object.class : Boxes.of(component.type());
     }
 
     /** Returns the positions of a record, whose components have to match its history. */
-    static List<RecordPlace> of(Class<?> type, RecordComponent[] components, ClassHistory history) {
-        List<String> names =
-                Arrays.stream(components).map(RecordComponent::getName).toList();
-        if (components.length != history.present().size() || !names.containsAll(history.present())) {
+    static List<RecordPlace> of(Class<?> type, RecordType description, ClassHistory history) {
+        List<String> names = description.names();
+        if (names.size() != history.present().size() || !names.containsAll(history.present())) {
             throw new IllegalArgumentException(type.getName() + " has the components " + names
                     + ", but its history leads to " + history + ": add what has changed to the end of the history");
         }
@@ -40,21 +38,22 @@ final class RecordPlace {
         for (Part part : history.parts()) {
             int index = part.fate() == Fate.PRESENT ? names.indexOf(part.name()) : -1;
             if (index >= 0) {
-                checkDefault(type, components[index], part);
+                checkDefault(type, description.parts().get(index), part);
             }
-            places.add(new RecordPlace(part, index, index < 0 ? null : components[index].getAccessor()));
+            places.add(new RecordPlace(
+                    part, index, index < 0 ? null : description.parts().get(index)));
         }
         return List.copyOf(places);
     }
 
-    private static void checkDefault(Class<?> type, RecordComponent component, Part part) {
+    private static void checkDefault(Class<?> type, RecordPart component, Part part) {
         Object absent = part.absent();
         boolean fits = absent == null
-                ? !component.getType().isPrimitive()
-                : Boxes.of(component.getType()).isInstance(absent);
+                ? !component.excludesNull()
+                : Boxes.of(component.type()).isInstance(absent);
         if (part.isAdded() && !fits) {
             throw new IllegalArgumentException("the default of " + type.getName() + "." + part.name() + " is " + absent
-                    + ", which is no " + component.getType().getSimpleName());
+                    + ", which is no " + component.type().getSimpleName());
         }
     }
 
@@ -63,9 +62,9 @@ final class RecordPlace {
     }
 
     String describe() {
-        return accessor == null
+        return component == null
                 ? part.fate() == Fate.REMOVED ? "removed " + part.name() : "dropped " + part.name()
-                : accessor.getReturnType().getSimpleName() + " " + part.name();
+                : component.type().getSimpleName() + " " + part.name();
     }
 
     /** Returns whether older values lack this component. */
@@ -88,17 +87,7 @@ final class RecordPlace {
     /** Returns the value of a record at this position. */
     @Nullable
     Object valueOf(Object value) {
-        if (accessor == null) {
-            return part.standIn();
-        }
-        try {
-            return accessor.invoke(value);
-        } catch (InvocationTargetException thrown) {
-            throw new IllegalArgumentException(
-                    "an accessor of " + value.getClass().getName() + " has failed", thrown.getCause());
-        } catch (IllegalAccessException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return component == null ? part.standIn() : component.valueIn(value);
     }
 
     /** Stores a value among the constructor arguments. */
@@ -112,9 +101,9 @@ final class RecordPlace {
     boolean read(@Nullable Object[] components, ValueReader in) {
         if (index >= 0) {
             Object value = in.readOwnPart();
-            components[index] = accessor == null || value == null || held.isInstance(value)
+            components[index] = component == null || value == null || held.isInstance(value)
                     ? value
-                    : CollectionConverter.to(accessor.getGenericReturnType(), held, value);
+                    : CollectionConverter.to(component.genericType(), held, value);
             return true;
         }
         int start = in.bytes().position();

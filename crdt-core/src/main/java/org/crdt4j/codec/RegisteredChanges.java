@@ -58,6 +58,13 @@ final class RegisteredChanges implements DeclaredChanges {
     }
 
     @Override
+    public boolean canStore(Class<?> type) {
+        return ValueClasses.hasTag(type)
+                || isRegistered(type)
+                || byClass.keySet().stream().anyMatch(type::isAssignableFrom);
+    }
+
+    @Override
     public boolean hasUnknownParts(Object value) {
         return remainders.of(value) != null;
     }

@@ -16,6 +16,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /** The classes whose values can be written, with their formats. Thread-safe. */
@@ -73,6 +74,11 @@ final class ValueClasses {
                         Scalars.TAGS.keySet().stream(),
                         Stream.of(String.class, Boolean.class, Optional.class, List.class, Set.class, Map.class))
                 .anyMatch(type::isAssignableFrom);
+    }
+
+    /** Returns whether values of a class are stored without registration. */
+    static boolean hasTag(Class<?> type) {
+        return isBuiltIn(type) || PLATFORM_TAGS.containsKey(type);
     }
 
     /** Refuses classes whose histories have defaults that cannot be written. */
@@ -165,7 +171,7 @@ final class ValueClasses {
             return Tag.OBJECTS;
         }
         boolean canBeRegistered =
-                type.isEnum() || type.isRecord() || !type.getName().startsWith("java.");
+                type.isEnum() || RecordType.isRecord(type) || !type.getName().startsWith("java.");
         String name = type.getSimpleName();
         throw new IllegalArgumentException(type.getName() + " is not registered. "
                 + (canBeRegistered
@@ -258,6 +264,9 @@ final class ValueClasses {
         @Override
         public Object read(ValueReader in) {
             KnownClass known = known(in.bytes().readCount(), Tag.kindOf(tag), in);
+            if (tag == Tag.OBJECT && known instanceof RecordClass record && record.formerly() != null) {
+                return record.formerly().read(in);
+            }
             if (known.tag() != tag) {
                 throw Refusals.ofAnotherKind(Tag.kindOf(tag), known);
             }

@@ -54,6 +54,11 @@ public interface DeclaredChanges {
         return false;
     }
 
+    /** Returns whether values of a class, or of one of its subclasses, can be stored. */
+    default boolean canStore(Class<?> type) {
+        return true;
+    }
+
     /** Returns whether a value was read with components that this version does not know. */
     default boolean hasUnknownParts(Object value) {
         return false;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.crdt4j.internal.RecordType;
 
 /**
  * Tells the developer what is wrong with the declaration of a component: by an exception if it cannot be used, and once in the log if it
@@ -82,7 +83,7 @@ record Advice(Class<?> owner, String subject) {
             remedy = "a Map with @MergeByKey to merge its entries";
         } else if (Set.class.isAssignableFrom(form.type())) {
             remedy = "a Set to merge its elements";
-        } else if (element != null && element.type().isRecord()) {
+        } else if (element != null && RecordType.describes(element.type())) {
             return ONE_REGISTER
                     + "declare a List with @MergeById to merge its items field by field, with @MergeAs(Kind.LIST) or"
                     + " Kind.MOVABLE_LIST to merge whole items (what is stored as a register is then not read), or"
@@ -109,7 +110,7 @@ record Advice(Class<?> owner, String subject) {
 
     /* returns a component of a record, at any depth, that is a collection or has a declared kind */
     private static Optional<String> mergingPartOf(Class<?> type, Set<Class<?>> visited) {
-        if (!type.isRecord() || !visited.add(type)) {
+        if (!RecordType.describes(type) || !visited.add(type)) {
             return Optional.empty();
         }
         for (Component component : componentsOf(type)) {
@@ -118,7 +119,8 @@ record Advice(Class<?> owner, String subject) {
             if (field.kind() == Kind.REGISTER) {
                 boolean isUndeclared = component.merging().kind() == null && isCollection(field.form());
                 part = isUndeclared ? Optional.of(component.toString()) : Optional.empty();
-            } else if (field.kind() == Kind.DOCUMENT && field.form().type().isRecord()) {
+            } else if (field.kind() == Kind.DOCUMENT
+                    && RecordType.describes(field.form().type())) {
                 part = mergingPartOf(field.form().type(), visited);
             } else {
                 part = Optional.of(component.toString());
@@ -132,7 +134,7 @@ record Advice(Class<?> owner, String subject) {
 
     private static List<Component> componentsOf(Class<?> record) {
         try {
-            return Policy.of(record.asSubclass(Record.class)).components();
+            return Policy.ofAny(record).components();
         } catch (IllegalArgumentException unusable) { // a record that is only a value need not be usable as a document
             return List.of();
         }

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.lang.annotation.Annotation;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.GenericType;
+import org.crdt4j.internal.RecordPart;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /** A component of a record as a field of a document: its kind, its default, and the checks that its class fits them. */
@@ -20,8 +20,12 @@ final class Component {
 
     private final String name;
     private final Kind kind;
-    private final Method accessor;
+    private final RecordPart part;
+
+    /* a nullable type of Kotlin is treated as an Optional of that type */
+    private final boolean isNullable;
     private final boolean optional;
+    private final boolean isRecord;
     private final FieldForm field;
     private final @Nullable Object orElse;
     private final RecordHistory.Entry history;
@@ -31,29 +35,43 @@ final class Component {
     /* the default of the history, if it applies and differs from orElse */
     private final @Nullable Object whereAbsent;
 
+    /* null unless a default of Kotlin applies */
+    private final @Nullable KotlinDefault kotlinDefault;
+
     /* a thread that misses another one's write only repeats the search for advice */
     private boolean isAdvised;
 
     /** Creates a component. What a policy gives takes precedence over the annotations. */
     Component(
-            RecordComponent component,
+            RecordType owner,
+            RecordPart component,
             @Nullable Merging given,
             @Nullable Object orElse,
             @Nullable Policy<?> nested,
             RecordHistory.Entry history,
             DeclaredChanges changes) {
         this.history = history;
-        name = component.getName();
-        accessor = component.getAccessor();
-        optional = component.getType() == Optional.class;
-        Class<?> record = component.getDeclaringRecord();
+        name = component.name();
+        part = component;
+        isNullable = component.isNullable() && component.type() != Optional.class;
+        optional = isNullable || component.type() == Optional.class;
+        Class<?> record = component.owner();
         advice = new Advice(record, record.getName() + "." + name);
         merging = given != null ? given : annotated(component, advice);
-        field = new FieldForms(advice, nested, changes).of(component.getGenericType(), merging);
+        Type declared = isNullable
+                ? new GenericType(Optional.class, List.of(component.genericType()))
+                : component.genericType();
+        field = new FieldForms(advice, nested, changes).of(declared, merging);
         kind = field.kind();
+        isRecord = kind == Kind.DOCUMENT && RecordType.describes(field.form().type());
         this.orElse = orElse(component, orElse);
-        boolean hasOwnDefault = orElse != null || annotation(component, OrElse.class) != null;
-        whereAbsent = hasOwnDefault ? null : usable(history.whereAbsent());
+        boolean hasOwnDefault = orElse != null || component.annotation(OrElse.class) != null;
+        Object ofHistory = history.whereAbsent();
+        whereAbsent =
+                hasOwnDefault ? null : usable(isNullable && ofHistory != null ? Optional.of(ofHistory) : ofHistory);
+        boolean takesKotlinDefault =
+                !hasOwnDefault && ofHistory == null && (kind == Kind.REGISTER || (isRecord && !optional));
+        kotlinDefault = component.hasDefault() && takesKotlinDefault ? new KotlinDefault(owner, component) : null;
     }
 
     /* If a counter, a list or a text started with content, two replicas could both write that content, and it would be there twice. */
@@ -92,24 +110,10 @@ final class Component {
         return kind == Kind.REGISTER && !optional;
     }
 
-    private static <A extends Annotation> @Nullable A annotation(RecordComponent component, Class<A> type) {
-        A found = component.getAnnotation(type);
-        try {
-            return found != null
-                    ? found
-                    : component
-                            .getDeclaringRecord()
-                            .getDeclaredField(component.getName())
-                            .getAnnotation(type);
-        } catch (NoSuchFieldException renamed) {
-            return null;
-        }
-    }
-
-    private static Merging annotated(RecordComponent component, Advice advice) {
-        MergeAs as = annotation(component, MergeAs.class);
-        MergeByKey byKey = annotation(component, MergeByKey.class);
-        MergeById byId = annotation(component, MergeById.class);
+    private static Merging annotated(RecordPart component, Advice advice) {
+        MergeAs as = component.annotation(MergeAs.class);
+        MergeByKey byKey = component.annotation(MergeByKey.class);
+        MergeById byId = component.annotation(MergeById.class);
         String id = byId == null ? null : byId.value();
         if (byKey == null) {
             advice.check(as == null || id == null, "without @MergeAs to be merged by id");
@@ -123,8 +127,8 @@ final class Component {
         return new Merging(byKey.value(), kinds.length == 0 ? null : kinds[0], id);
     }
 
-    private @Nullable Object orElse(RecordComponent component, @Nullable Object stated) {
-        OrElse annotation = annotation(component, OrElse.class);
+    private @Nullable Object orElse(RecordPart component, @Nullable Object stated) {
+        OrElse annotation = component.annotation(OrElse.class);
         if (stated == null && annotation == null) {
             return undeclared(component);
         }
@@ -132,47 +136,59 @@ final class Component {
                 && !optional
                 && (stated == null || field.form().type().isInstance(stated));
         if (!fits) {
-            throw new IllegalArgumentException(component.getDeclaringRecord().getName() + "." + name
+            throw new IllegalArgumentException(component.owner().getName() + "." + name
                     + " cannot have this default: only a register that is not Optional has one, of its own class");
         }
         return stated != null || annotation == null ? stated : field.form().parsed(annotation.value());
     }
 
-    private @Nullable Object undeclared(RecordComponent component) {
+    private @Nullable Object undeclared(RecordPart component) {
         if (optional) {
             return Optional.empty();
         }
-        if (component.getType() == Set.class) {
+        if (component.type() == Set.class) {
             return Set.of();
         }
         if (kind == Kind.TEXT || kind == Kind.RICH_TEXT) {
             return "";
         }
-        if (component.getType() == List.class) {
+        if (component.type() == List.class) {
             return List.of();
         }
-        if (component.getType() == Map.class) {
+        if (component.type() == Map.class) {
             return Map.of();
         }
-        boolean isZero = component.getType().isPrimitive() || kind == Kind.COUNTER || kind == Kind.FLAG;
+        boolean isZero = component.type().isPrimitive() || kind == Kind.COUNTER || kind == Kind.FLAG;
         return isZero ? field.form().zero() : null;
     }
 
-    /** Returns the value of this component, which may be {@link Refused}. */
+    /** Returns the value of this component, which may be {@link Refused} or {@link KotlinDefault#PENDING}. */
     @Nullable
     Object read(List<Document> documents, boolean usesLatestNames, int depth) {
         Optional<Object> found = field.read(documents, namesIn(documents, usesLatestNames, depth), depth);
         if (found.isPresent()) {
             Object value = found.get();
             if (kind == Kind.REGISTER && field.isNull(value)) {
-                return accessor.getReturnType().isPrimitive() || optional ? orElse : null;
+                return part.type().isPrimitive() || optional ? orElse : null;
             }
             return optional && !(value instanceof Refused) ? found : value;
         }
         if (whereAbsent != null) {
             return whereAbsent;
         }
-        return isRecord() && !optional ? field.nested().absent(depth + 1) : orElse;
+        return kotlinDefault != null ? KotlinDefault.PENDING : withoutKotlinDefault(depth);
+    }
+
+    /** Returns what a Java record without a history reads from an absent field, which may be {@link Refused}. */
+    @Nullable
+    Object withoutKotlinDefault(int depth) {
+        return isRecord && !optional ? field.nested().absent(depth + 1) : orElse;
+    }
+
+    /** Returns the argument of the constructor for a value that was read. */
+    @Nullable
+    Object argumentOf(@Nullable Object value) {
+        return isNullable ? content(value) : value;
     }
 
     /** Returns the names under which its field may be stored. */
@@ -191,13 +207,14 @@ final class Component {
     }
 
     boolean isRecord() {
-        return kind == Kind.DOCUMENT && field.form().type().isRecord();
+        return isRecord;
     }
 
     /** Returns whether this component is null or zero only because it has neither a field nor a declared default. */
     boolean lacksValue(List<Document> documents, boolean usesLatestNames) {
         return kind == Kind.REGISTER
                 && whereAbsent == null
+                && kotlinDefault == null
                 && (orElse == null || orElse.equals(field.form().zero()))
                 && field.read(documents, namesIn(documents, usesLatestNames, 1), 1)
                         .isEmpty();
@@ -234,23 +251,19 @@ final class Component {
 
     @Nullable
     Object get(Object record) {
-        try {
-            return accessor.invoke(record);
-        } catch (InvocationTargetException thrown) {
-            throw new IllegalArgumentException("the accessor of " + name + " has failed", thrown.getCause());
-        } catch (IllegalAccessException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        Object value = part.valueIn(record);
+        return isNullable ? Optional.ofNullable(value) : value;
     }
 
-    /** Adds the edits that change this component of a record, which is stored under one of some paths. */
+    /** Adds the edits that change this component to its value in a record, which is stored under one of some paths. */
     void compare(
             Document root,
             List<List<String>> paths,
             boolean usesLatestNames,
             @Nullable Object before,
-            @Nullable Object after,
+            Object record,
             List<Runnable> edits) {
+        Object after = get(record);
         List<String> names = usesLatestNames ? history.latestNames() : history.names();
         if (history.replacesRemoved() && kind != Kind.REGISTER) {
             names = namesIn(
@@ -267,10 +280,20 @@ final class Component {
             advice.onMerging(field, merging);
             isAdvised = true;
         }
+        boolean mayNeedDefaults = kotlinDefault != null
+                || (isRecord && !optional && !RecordType.isRecord(field.form().type()));
+        if (mayNeedDefaults
+                && after != null
+                && places.stream().noneMatch(place -> place.has(kind))
+                && writesDefaults(places, before, after, record, edits)) {
+            return;
+        }
         if (Objects.deepEquals(before, after)) {
             return;
         }
-        if (kind == Kind.REGISTER && content(after) == null && (whereAbsent != null || history.replacesRemoved())) {
+        if (kind == Kind.REGISTER
+                && content(after) == null
+                && (whereAbsent != null || history.replacesRemoved() || hasOtherKotlinDefault(record, 0))) {
             edits.add(() -> places.get(0).assign(FieldForm.NULL));
             return;
         }
@@ -279,6 +302,39 @@ final class Component {
             field.initialize(places.get(0), whereAbsent, edits);
         }
         field.compare(places, content(before), content(after), edits);
+    }
+
+    /* Returns whether an absent field would be read as something else than a Java record reads. */
+    private boolean hasOtherKotlinDefault(Object record, int depth) {
+        return kotlinDefault != null && !kotlinDefault.isEqualTo(argumentOf(withoutKotlinDefault(depth)), record);
+    }
+
+    /** Adds the edits that an absent field needs because of a {@link KotlinDefault}, and returns whether they are all that it needs. */
+    private boolean writesDefaults(
+            List<Place> places, @Nullable Object before, Object after, Object record, List<Runnable> edits) {
+        Place place = places.get(0);
+        boolean isUnchanged = Objects.deepEquals(before, after);
+        if (kind == Kind.REGISTER) {
+            if (isUnchanged && hasOtherKotlinDefault(record, 0)) {
+                Object content = content(after);
+                Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
+                place.document().admit(stored);
+                edits.add(() -> place.assignInitial(stored));
+            }
+            return isUnchanged;
+        }
+        if (whereAbsent != null) {
+            return false;
+        }
+        if (!hasOtherKotlinDefault(record, place.names().size())) {
+            field.document(places, before, after, edits); // the nested class may have defaults of its own
+        } else if (before == null || before instanceof Refused || !canInitialize(before)) {
+            field.document(places, null, after, edits);
+        } else {
+            field.initialize(place, before, edits);
+            field.compare(places, before, after, edits);
+        }
+        return true;
     }
 
     /** Returns whether {@link #initialize} writes all of a value. */
@@ -295,6 +351,8 @@ final class Component {
         Object content = content(value);
         if (content != null) {
             field.initialize(record.at(storedName()), content, edits);
+        } else if (kotlinDefault != null) {
+            edits.add(() -> record.at(storedName()).assignInitial(FieldForm.NULL));
         }
     }
 

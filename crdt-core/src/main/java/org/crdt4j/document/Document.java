@@ -115,6 +115,22 @@ public final class Document
         return bound(policy).read(this, 1);
     }
 
+    /** Like {@link #read(Class)}, for a record or a Kotlin data class. */
+    @InternalApi
+    public <T> T readAny(Class<T> type) {
+        return type.cast(ItemForm.accepted(bound(Policy.ofAny(type)).readOrRefusal(List.of(this), 1)));
+    }
+
+    /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
+    @InternalApi
+    public Causal<DotMap<Field, KeyStore<FieldStore>>> writeAny(Object before, Object after) {
+        if (before.getClass() != after.getClass()) {
+            throw new IllegalArgumentException("a " + before.getClass().getName() + " cannot be compared with a "
+                    + after.getClass().getName());
+        }
+        return writeDifferences(Policy.ofAny(after.getClass()), before, after);
+    }
+
     DeclaredChanges declaredChanges() {
         return replicaContext().declaredChanges();
     }
@@ -158,8 +174,8 @@ public final class Document
      * present content need not be acceptable to the record's constructor.
      */
     @InternalApi
-    public Consumer<Document> differencesTo(Record record) {
-        Policy<?> policy = Policy.ofRecord(record);
+    public Consumer<Document> differencesTo(Object record) {
+        Policy<?> policy = Policy.ofAny(record.getClass());
         Object before = bound(policy).readOrRefusal(List.of(this), 1);
         return document -> document.writeDifferences(policy, before, record);
     }

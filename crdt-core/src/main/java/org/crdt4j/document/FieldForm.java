@@ -50,7 +50,7 @@ record FieldForm(
     }
 
     Policy<?> nested() {
-        return (given != null ? given : Policy.of(form.type().asSubclass(Record.class))).under(form.changes());
+        return (given != null ? given : Policy.ofAny(form.type())).under(form.changes());
     }
 
     /**

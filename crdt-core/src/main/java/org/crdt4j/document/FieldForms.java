@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +36,31 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
         }
         Type content = type == Optional.class ? ValueForm.argument(whole, 0) : whole;
         Kind kind = Objects.requireNonNullElse(
-                merging.kind(), type == Set.class ? Kind.SET : singleKindOf(ValueForm.rawClass(content)));
+                merging.kind(), type == Set.class ? Kind.SET : undeclaredKindOf(ValueForm.rawClass(content)));
         return formOf(kind, kind == Kind.REGISTER || kind == Kind.DOCUMENT ? content : whole);
     }
 
-    static Kind singleKindOf(Class<?> type) {
-        return type.isRecord() ? Kind.DOCUMENT : Kind.REGISTER;
+    /** Returns the default kind of a component that is no set. In a Java record, a data class has always been a register. */
+    static Kind singleKindOf(Class<?> type, Class<?> owner) {
+        boolean isNested = RecordType.isRecord(owner) ? RecordType.isRecord(type) : RecordType.describes(type);
+        return isNested ? Kind.DOCUMENT : Kind.REGISTER;
+    }
+
+    /* A nested data class that R8 has shrunk looks like any other class, and its stored fields would be read as an absent register. */
+    private Kind undeclaredKindOf(Class<?> type) {
+        Kind kind = singleKindOf(type, advice.owner());
+        boolean needsNoRegistration = type.isPrimitive()
+                || type.isArray()
+                || type.isEnum()
+                || type.getName().startsWith("java.");
+        advice.check(
+                kind == Kind.DOCUMENT
+                        || RecordType.isRecord(advice.owner())
+                        || needsNoRegistration
+                        || changes.canStore(type),
+                "of a data class or of a class that is registered with the codec, and " + type.getName()
+                        + " is neither. If it is a data class that R8 has processed, keep it with all members");
+        return kind;
     }
 
     private FieldForm formOf(Kind kind, Type content) {
@@ -58,7 +78,7 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
             case DOCUMENT ->
                 check(
                         kind,
-                        type.isRecord() && (nested == null || nested.type() == type),
+                        RecordType.describes(type) && (nested == null || nested.type() == type),
                         nested == null ? "a record" : nested.type().getName());
             case REGISTER -> {}
         }
@@ -68,8 +88,7 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
     private FieldForm byId(Type list, String id) {
         Type item = ValueForm.argument(list, 0);
         advice.check(
-                ValueForm.rawClass(list) == List.class
-                        && ValueForm.rawClass(item).isRecord(),
+                ValueForm.rawClass(list) == List.class && RecordType.describes(ValueForm.rawClass(item)),
                 "a List of records to be merged by id");
         ValueForm form = ValueForm.of(list, changes);
         return new FieldForm(Kind.DOCUMENT, form, null, null, new ListForm(formOf(Kind.DOCUMENT, item), id, advice));

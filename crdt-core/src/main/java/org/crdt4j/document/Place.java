@@ -248,13 +248,13 @@ public final class Place {
     /**
      * Returns the list of records that {@linkplain MergeById merges by id}, to read and change single items.
      *
-     * @param <I> the record of the items
+     * @param <I> the record or Kotlin data class of the items
      * @param type its class
      * @param id the name of its component that is the id, as in the annotation
      * @throws IllegalArgumentException if the record cannot be used, or has no such id
      */
-    public <I extends Record> RecordList<I> records(Class<I> type, String id) {
-        return new RecordList<>(this, Policy.of(type), Objects.requireNonNull(id, "id"));
+    public <I> RecordList<I> records(Class<I> type, String id) {
+        return new RecordList<>(this, type, Objects.requireNonNull(id, "id"));
     }
 
     /** Assigns a value to the register; among concurrent assignments the newest wins. */

@@ -23,6 +23,8 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.UnknownValue;
+import org.crdt4j.internal.RecordPart;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,16 +160,15 @@ public final class PlainValues {
 
     private static Map<String, @Nullable Object> fields(Object value, int depth) {
         Map<String, @Nullable Object> plain = new LinkedHashMap<>();
-        try {
-            if (value instanceof Record) {
-                for (var component : value.getClass().getRecordComponents()) {
-                    var accessor = component.getAccessor();
-                    accessor.trySetAccessible();
-                    plain.put(component.getName(), of(accessor.invoke(value), depth));
-                }
+        if (RecordType.describes(value.getClass())) {
+            for (RecordPart part : RecordType.of(value.getClass()).parts()) {
+                plain.put(part.name(), of(part.valueIn(value), depth));
             }
+            return Collections.unmodifiableMap(plain);
+        }
+        try {
             Class<?> type = value.getClass();
-            while (!type.isRecord() && !type.getName().startsWith("java.")) {
+            while (!type.getName().startsWith("java.")) {
                 for (var field : type.getDeclaredFields()) {
                     if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0 && !field.isSynthetic()) {
                         field.trySetAccessible();

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.internal.RecordPart;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +66,9 @@ public final class Policy<R extends Record> {
 
     private static final ClassValue<Policy<?>> ANNOTATED = new ClassValue<>() {
         @Override
+        @SuppressWarnings("unchecked") // the policy of a data class is only used as a Policy<?>
         protected Policy<?> computeValue(Class<?> type) {
-            return new Policy<>(type.asSubclass(Record.class), Map.of(), Map.of(), Map.of(), DeclaredChanges.NONE);
+            return new Policy<>((Class<Record>) type, Map.of(), Map.of(), Map.of(), DeclaredChanges.NONE);
         }
     };
 
@@ -74,7 +76,7 @@ public final class Policy<R extends Record> {
     private final Map<String, Merging> kinds;
     private final Map<String, Object> defaults;
     private final Map<String, Policy<?>> nested;
-    private final Constructor<R> constructor;
+    private final RecordType description;
     private final List<Component> components = new ArrayList<>();
 
     private final DeclaredChanges changes;
@@ -95,35 +97,24 @@ public final class Policy<R extends Record> {
         this.kinds = kinds;
         this.defaults = defaults;
         this.nested = nested;
-        RecordComponent[] declared = type.getRecordComponents();
-        this.constructor = open(type, declared);
+        this.description = RecordType.of(type);
         Set<String> unknown = new HashSet<>(kinds.keySet());
         unknown.addAll(defaults.keySet());
         unknown.addAll(nested.keySet());
-        for (RecordComponent component : declared) {
-            String name = component.getName();
+        for (RecordPart component : description.parts()) {
+            String name = component.name();
             unknown.remove(name);
             components.add(new Component(
-                    component, kinds.get(name), defaults.get(name), nested.get(name), history.of(name), changes));
+                    description,
+                    component,
+                    kinds.get(name),
+                    defaults.get(name),
+                    nested.get(name),
+                    history.of(name),
+                    changes));
         }
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException(type.getName() + " has no component " + unknown);
-        }
-    }
-
-    private static <R> Constructor<R> open(Class<R> type, RecordComponent[] components) {
-        try {
-            Constructor<R> constructor = type.getDeclaredConstructor(
-                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            for (RecordComponent component : components) {
-                component.getAccessor().setAccessible(true);
-            }
-            return constructor;
-        } catch (ReflectiveOperationException | RuntimeException inaccessible) {
-            throw new IllegalArgumentException(
-                    "cannot use " + type.getName() + ": its module has to open its package to org.crdt4j.core",
-                    inaccessible);
         }
     }
 
@@ -137,6 +128,11 @@ public final class Policy<R extends Record> {
     @SuppressWarnings("unchecked")
     public static <R extends Record> Policy<R> of(Class<R> type) {
         return (Policy<R>) ANNOTATED.get(type);
+    }
+
+    /** Like {@link #of}, for a record or a Kotlin data class. */
+    static Policy<?> ofAny(Class<?> type) {
+        return ANNOTATED.get(type);
     }
 
     @SuppressWarnings("unchecked")
@@ -286,16 +282,24 @@ public final class Policy<R extends Record> {
         List<Document> documents = List.of(document);
         Component component = named(names.get(0));
         Object value = component.read(documents, history.usesLatestNames(documents), 1);
+        if (KotlinDefault.PENDING.equals(value)) {
+            value = valueOf(component, readOrRefusal(documents, 1));
+        }
         for (int depth = 1; depth < names.size(); depth++) {
             Policy<?> inner = component.nested();
             Object record = value instanceof Optional<?> optional ? optional.orElse(null) : value;
             record = record == null ? inner.absent(depth + 1) : record;
             component = inner.named(names.get(depth));
-            value = record instanceof Refused refused
-                    ? ((List<?>) refused.content()).get(inner.components.indexOf(component))
-                    : component.get(record);
+            value = inner.valueOf(component, record);
         }
         return Refused.contentOf(value);
+    }
+
+    /* returns a component of a record that may be Refused */
+    private @Nullable Object valueOf(Component component, Object record) {
+        return record instanceof Refused refused
+                ? ((List<?>) refused.content()).get(components.indexOf(component))
+                : component.get(record);
     }
 
     /* without a document, returns the record for a document without fields */
@@ -320,18 +324,24 @@ public final class Policy<R extends Record> {
         }
         boolean usesLatestNames = history.usesLatestNames(documents);
         @Nullable Object[] values = new @Nullable Object[components.size()];
+        @Nullable Object[] arguments = description.isDataClass() ? values.clone() : values;
+        BitSet pending = new BitSet(0);
         for (int index = 0; index < values.length; index++) {
-            values[index] = components.get(index).read(documents, usesLatestNames, depth);
+            Component component = components.get(index);
+            values[index] = component.read(documents, usesLatestNames, depth);
+            if (KotlinDefault.PENDING.equals(values[index])) {
+                pending.set(index);
+                values[index] = component.withoutKotlinDefault(depth);
+            }
+            arguments[index] = pending.get(index) && component.isRecord() ? null : component.argumentOf(values[index]);
         }
         List<@Nullable Object> content = Arrays.asList(values);
-        Refused refused = Refused.ifAny(content, content);
+        Refused refused = Refused.ifAny(Arrays.asList(arguments), content);
         try {
-            return refused != null ? refused : constructor.newInstance(values);
+            return refused != null ? refused : description.construct(arguments, pending);
         } catch (InvocationTargetException thrown) {
             Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
             return new Refused(content, new IllegalStateException(whyRefused(documents, usesLatestNames), cause));
-        } catch (InstantiationException | IllegalAccessException impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 
@@ -348,8 +358,10 @@ public final class Policy<R extends Record> {
                 ? " If the document does not exist yet, write a record first, or read it with find. If a nested record may be absent,"
                         + " declare it as Optional"
                 : " If a component was added or renamed, register the record with a ClassHistory that says so";
-        return refusal + "There is no value for " + absent
-                + ": declare a default with @OrElse or Policy.orElse, or make the component Optional." + advice;
+        String remedy = description.isDataClass()
+                ? ": give the parameter a default, or make it nullable."
+                : ": declare a default with @OrElse or Policy.orElse, or make the component Optional.";
+        return refusal + "There is no value for " + absent + remedy + advice;
     }
 
     /* adds the edits that change `before`, which may be Refused, to `after` */
@@ -367,7 +379,7 @@ public final class Policy<R extends Record> {
             Object old = before instanceof Refused refused
                     ? ((List<?>) refused.content()).get(index)
                     : component.get(before);
-            component.compare(root, paths, usesLatestNames, old, component.get(after), edits);
+            component.compare(root, paths, usesLatestNames, old, after, edits);
         }
         if (edits.size() == earlierEdits) {
             return;
@@ -386,7 +398,7 @@ public final class Policy<R extends Record> {
         Object value = standIn instanceof Optional<?> optional ? optional.orElse(null) : standIn;
         if (value != null && !(value instanceof Set) && !Component.isEmpty(value)) {
             Class<?> held = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
-            new FieldForm(FieldForms.singleKindOf(held), ValueForm.of(held, changes), null, null)
+            new FieldForm(FieldForms.singleKindOf(held, type), ValueForm.of(held, changes), null, null)
                     .initialize(place, value, edits);
         }
     }

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * values, the methods that change it throw an {@link IllegalStateException} until {@link #convert} is called. Like a place, this is only an
  * address, and it is not thread-safe.
  *
- * @param <I> the record of the items
+ * @param <I> the record or Kotlin data class of the items
  */
-public final class RecordList<I extends Record> {
+public final class RecordList<I> {
 
     private final Place place;
     private final Class<I> type;
@@ -30,9 +30,10 @@ public final class RecordList<I extends Record> {
     private final ItemForm items;
     private final StoredItems stored;
 
-    RecordList(Place place, Policy<I> policy, String id) {
+    RecordList(Place place, Class<I> type, String id) {
         this.place = place;
-        type = policy.type();
+        this.type = type;
+        Policy<?> policy = Policy.ofAny(type);
         FieldForm item =
                 new FieldForm(Kind.DOCUMENT, ValueForm.of(type, place.document().declaredChanges()), policy, null);
         list = new ListForm(item, id, new Advice(type, "the list of " + type.getName()));

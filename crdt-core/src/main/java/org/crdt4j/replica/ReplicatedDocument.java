@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.Field;
@@ -93,6 +94,12 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @throws ArithmeticException if a counter would overflow; other components may have been written
      */
     public void write(Record record) {
+        writeAny(record);
+    }
+
+    /** Like {@link #write(Record)}, for a record or a Kotlin data class. */
+    @InternalApi
+    public void writeAny(Object record) {
         object.update(document -> {
             Consumer<Document> differences = document.differencesTo(record);
             object.checkUpdate(differences);
@@ -144,6 +151,24 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
             R after = change.apply(before);
             object.checkUpdate(trial -> trial.write(policy, before, after));
             document.write(policy, before, after);
+        });
+    }
+
+    /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
+    @InternalApi
+    public void writeAny(Object before, Object after) {
+        object.checkUpdate(trial -> trial.writeAny(before, after));
+        object.update(document -> document.writeAny(before, after));
+    }
+
+    /** Like {@link #update(Class, UnaryOperator)}, for a record or a Kotlin data class. */
+    @InternalApi
+    public <T> void updateAny(Class<T> type, UnaryOperator<T> change) {
+        object.update(document -> {
+            T before = document.readAny(type);
+            T after = change.apply(before);
+            object.checkUpdate(trial -> trial.writeAny(before, after));
+            document.writeAny(before, after);
         });
     }
 

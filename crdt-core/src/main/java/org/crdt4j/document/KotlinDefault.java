@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.lang.reflect.InvocationTargetException;
+import java.util.Objects;
+import org.crdt4j.internal.RecordPart;
+import org.crdt4j.internal.RecordType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The default of a parameter of a data class, which is the value of the component while its field is absent.
+ *
+ * <p>Such a default is an expression, such as {@code Instant.now()}, and may have another value at each read. So a write leaves the field
+ * absent only if a Java record without a default would read the same value. Otherwise it stores the default as an initial value, which loses
+ * to every concurrent assignment, as an absent field does.
+ *
+ * @param owner the data class
+ * @param part the component
+ */
+record KotlinDefault(RecordType owner, RecordPart part) {
+
+    /** What is read from an absent field, until the constructor has replaced it. */
+    static final Object PENDING = new Object();
+
+    /** Returns whether the default has a value, given the other components of a record. */
+    boolean isEqualTo(@Nullable Object value, Object record) {
+        try {
+            return Objects.deepEquals(owner.defaultOf(part, record), value);
+        } catch (InvocationTargetException refused) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.internal;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+
+/** Finds the components of a Kotlin data class, which are the properties in its primary constructor. */
+final class DataClasses {
+
+    private DataClasses() {}
+
+    static RecordType describe(Class<?> type, KotlinMetadata metadata) {
+        Shrinking.checkRules(type);
+        List<RecordPart> parts = new ArrayList<>();
+        for (KotlinMetadata.Parameter parameter : metadata.parameters()) {
+            Field field = fieldOf(type, parameter.name());
+            parts.add(new RecordPart(
+                    parameter.name(),
+                    field,
+                    GenericType.withoutWildcards(Shrinking.typeOf(field)),
+                    List.of(field),
+                    parameter.nullness(),
+                    parameter.hasDefault()));
+        }
+        if (parts.isEmpty()) {
+            throw Shrinking.refusal(type, "its primary constructor is missing");
+        }
+        boolean hasDefaults = parts.stream().anyMatch(RecordPart::hasDefault);
+        return new RecordType(type, parts, hasDefaults ? constructorWithDefaults(type, parts) : null);
+    }
+
+    /* The field is used since a private property has no getter, and the getter of a value class has a generated name. */
+    private static Field fieldOf(Class<?> type, String name) {
+        try {
+            Field field = type.getDeclaredField(name);
+            if (Modifier.isTransient(field.getModifiers())) {
+                throw new IllegalArgumentException(
+                        "cannot use " + type.getName() + ": " + name
+                                + " is @Transient, but all properties of the primary constructor are stored. Declare it in the body");
+            }
+            return field;
+        } catch (NoSuchFieldException removed) {
+            throw Shrinking.refusal(type, "the field " + name + " is missing");
+        }
+    }
+
+    /* Its parameters are those of the primary constructor, one mask for every 32 of them, and a marker that is always null. */
+    private static Constructor<?> constructorWithDefaults(Class<?> type, List<RecordPart> parts) {
+        List<Class<?>> leading = new ArrayList<>();
+        parts.forEach(part -> leading.add(part.type()));
+        leading.addAll(Collections.nCopies((parts.size() + Integer.SIZE - 1) / Integer.SIZE, int.class));
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            List<Class<?>> parameters = Arrays.asList(constructor.getParameterTypes());
+            if (constructor.isSynthetic()
+                    && parameters.size() == leading.size() + 1
+                    && parameters.subList(0, leading.size()).equals(leading)) {
+                return constructor;
+            }
+        }
+        throw Shrinking.refusal(type, "the constructor for its defaults is missing");
+    }
+}

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.internal;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The components and the constructor of a class that is stored as a record: a Java record, also after Android's D8 has rewritten it, or a
+ * Kotlin data class. The codec and documents know these classes only through this description. Immutable and thread-safe.
+ */
+public final class RecordType {
+
+    private final Class<?> type;
+    private final List<RecordPart> parts;
+    private final Constructor<?> constructor;
+    private final @Nullable Constructor<?> withDefaults;
+    private final boolean isDataClass;
+
+    /**
+     * Creates a description, and makes the members accessible.
+     *
+     * @param withDefaults Kotlin's constructor that takes masks of the parameters to be replaced by their defaults
+     */
+    RecordType(Class<?> type, List<RecordPart> parts, @Nullable Constructor<?> withDefaults) {
+        this.type = type;
+        this.parts = List.copyOf(parts);
+        this.withDefaults = withDefaults;
+        isDataClass = !isRecord(type);
+        try {
+            constructor = type.getDeclaredConstructor(
+                    parts.stream().map(RecordPart::type).toArray(Class<?>[]::new));
+        } catch (NoSuchMethodException removed) {
+            throw Shrinking.refusal(type, "its constructor is missing");
+        }
+        try {
+            constructor.setAccessible(true);
+            if (withDefaults != null) {
+                withDefaults.setAccessible(true);
+            }
+            parts.forEach(RecordPart::open);
+        } catch (RuntimeException inaccessible) {
+            throw new IllegalArgumentException(
+                    "cannot use " + type.getName() + ": its module has to open its package to org.crdt4j.core",
+                    inaccessible);
+        }
+    }
+
+    /** Returns whether a class is a Java record, or a Kotlin class with {@code JvmRecord}. */
+    public static boolean isRecord(Class<?> type) {
+        return type.getSuperclass() == Record.class; // D8 replaces Record here as it does in the record
+    }
+
+    /** Returns whether a class is a Kotlin data class without {@code JvmRecord}. */
+    public static boolean isDataClass(Class<?> type) {
+        return !isRecord(type) && KotlinMetadata.ofDataClass(type).isPresent();
+    }
+
+    /** Returns whether a class is a record or a data class. */
+    public static boolean describes(Class<?> type) {
+        return isRecord(type) || isDataClass(type);
+    }
+
+    /**
+     * Describes a class.
+     *
+     * @throws IllegalArgumentException if it is neither a record nor a data class, if it is not accessible, or if a shrinker has changed it
+     */
+    public static RecordType of(Class<?> type) {
+        if (isRecord(type)) {
+            return JavaRecords.describe(type);
+        }
+        return DataClasses.describe(
+                type,
+                KotlinMetadata.ofDataClass(type)
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                type.getName() + " is neither a record nor a Kotlin data class. " + Shrinking.REMEDY)));
+    }
+
+    /** Returns the components, in the order of the constructor's parameters. */
+    public List<RecordPart> parts() {
+        return parts;
+    }
+
+    /** Returns the names of the components, in the order of the constructor's parameters. */
+    public List<String> names() {
+        return parts.stream().map(RecordPart::name).toList();
+    }
+
+    /** Returns whether the class is a Kotlin data class without {@code JvmRecord}. */
+    public boolean isDataClass() {
+        return isDataClass;
+    }
+
+    /**
+     * Creates an instance.
+     *
+     * @throws InvocationTargetException if the constructor refuses the values, or if a null is given for a type that excludes it
+     * @throws IllegalArgumentException if the values have other classes than the components
+     */
+    public Object construct(@Nullable Object[] values) throws InvocationTargetException {
+        if (isDataClass) {
+            checkNulls(values, new BitSet());
+        }
+        return call(constructor, values);
+    }
+
+    /** Like {@link #construct(Object[])}, but the components at some positions get {@linkplain RecordPart#hasDefault their defaults}. */
+    public Object construct(@Nullable Object[] values, BitSet defaults) throws InvocationTargetException {
+        if (withDefaults == null || defaults.isEmpty()) {
+            return construct(values);
+        }
+        checkNulls(values, defaults);
+        @Nullable Object[] arguments = Arrays.copyOf(values, withDefaults.getParameterCount());
+        int[] masks = new int[arguments.length - values.length - 1];
+        defaults.stream().forEach(index -> masks[index / Integer.SIZE] |= 1 << (index % Integer.SIZE));
+        for (int mask = 0; mask < masks.length; mask++) {
+            arguments[values.length + mask] = masks[mask];
+        }
+        return call(withDefaults, arguments);
+    }
+
+    /**
+     * Returns the default of a component, given the other components of an instance.
+     *
+     * @throws InvocationTargetException if the constructor refuses the default beside those
+     */
+    public @Nullable Object defaultOf(RecordPart part, Object instance) throws InvocationTargetException {
+        BitSet position = new BitSet();
+        position.set(parts.indexOf(part));
+        @Nullable Object[] values = new @Nullable Object[parts.size()];
+        for (int index = 0; index < values.length; index++) {
+            values[index] = parts.get(index).valueIn(instance);
+        }
+        return part.valueIn(construct(values, position));
+    }
+
+    /* Kotlin's own checks are missing in private constructors, and R8 may remove them. */
+    private void checkNulls(@Nullable Object[] values, BitSet defaults) throws InvocationTargetException {
+        for (int index = 0; index < values.length; index++) {
+            if (values[index] == null && parts.get(index).excludesNull() && !defaults.get(index)) {
+                throw new InvocationTargetException(new NullPointerException(
+                        type.getName() + "." + parts.get(index).name() + " is not nullable"));
+            }
+        }
+    }
+
+    private static Object call(Constructor<?> constructor, @Nullable Object[] arguments)
+            throws InvocationTargetException {
+        try {
+            return constructor.newInstance(arguments);
+        } catch (InstantiationException | IllegalAccessException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}
