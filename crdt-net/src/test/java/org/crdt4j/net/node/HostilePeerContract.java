@@ -21,6 +21,7 @@ import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.Rumour;
 import org.crdt4j.net.reason.RejectReason;
@@ -135,8 +136,10 @@ abstract class HostilePeerContract extends LiveNodes {
         GossipNode other = startSkipping(new FakeReplica(4), HostilePeerContract::late, new Events());
         try (RawPeer mute = RawPeer.dial(transport(), other.address());
                 RawPeer slow = RawPeer.dial(transport(), other.address())) {
+            mute.send(new byte[0]);
             slow.send(Arrays.copyOf(hello, hello.length - 1));
-            clock.skipUntil(other, RejectReason.LATE_HANDSHAKE, 2);
+            awaitAccepted(other);
+            clock.skip(SkippingClock.LIMIT);
             assertEquals(RejectReason.LATE_HANDSHAKE, slow.awaitEnd());
             assertEquals(RejectReason.LATE_HANDSHAKE, mute.awaitEnd());
         }
@@ -153,11 +156,12 @@ abstract class HostilePeerContract extends LiveNodes {
         FakeReplica talking = new FakeReplica(4);
         GossipNode other = startSkipping(talking, HostilePeerContract::late, new Events());
         try (RawPeer slow = RawPeer.dial(transport(), other.address())) {
-            int sent = 0;
-            while (other.stats().rejects(RejectReason.LATE_HANDSHAKE) == 0) {
-                assertTrue(sent < endless.length, "the node has waited for a whole frame");
-                slow.send(new byte[] {endless[sent++]});
-                clock.skip(SkippingClock.LIMIT.dividedBy(10)); // no pause between two bytes is too long
+            awaitAccepted(other);
+            int bytes = 10;
+            for (int sent = 1; sent <= bytes; sent++) {
+                assertEquals(0, other.stats().rejects(RejectReason.LATE_HANDSHAKE));
+                slow.send(new byte[] {endless[sent - 1]});
+                clock.skip(SkippingClock.LIMIT.dividedBy(bytes)); // no pause between two bytes is too long
                 honest.add("there " + sent);
                 assertTrue(talking.awaitWords("there " + sent));
                 talking.add("back " + sent);
@@ -165,6 +169,14 @@ abstract class HostilePeerContract extends LiveNodes {
             }
             assertEquals(RejectReason.LATE_HANDSHAKE, slow.awaitEnd());
         }
+    }
+
+    /*
+     * A node accepts connections in order, so the time for all earlier handshakes is running after this call. A test can then skip
+     * exactly that time. A further skip would also pass the second in which the node sends its reason.
+     */
+    private void awaitAccepted(GossipNode other) throws IOException, RefusedException {
+        RawPeer.greeted(transport(), other.address(), 77).close();
     }
 
     @Test
