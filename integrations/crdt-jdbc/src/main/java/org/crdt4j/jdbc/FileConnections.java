@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.spaces.store.StoreException;
@@ -53,6 +55,12 @@ final class FileConnections implements Connections {
         writer.discard();
     }
 
+    private Connection connect() throws SQLException {
+        Properties options = new Properties();
+        options.setProperty("jdbc.get_generated_keys", "false"); // the driver would run a query after each insert
+        return DriverManager.getConnection(url, options);
+    }
+
     private static void configure(Session session) throws SQLException {
         session.execute("pragma busy_timeout = " + BUSY_MILLIS);
         long start = System.nanoTime();
@@ -91,7 +99,7 @@ final class FileConnections implements Connections {
                 }
                 Session current = session;
                 if (current == null) {
-                    current = new Session(DriverManager.getConnection(url));
+                    current = new Session(connect());
                     session = current;
                     configure(current);
                 }
