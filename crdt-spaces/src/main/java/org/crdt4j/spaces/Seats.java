@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.crdt4j.spaces.log.AuthorMarks;
+import org.crdt4j.spaces.store.QuietFollower;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -27,11 +33,13 @@ public final class Seats {
     public static final int MAX_SIGNAL_BYTES = Store.MAX_SIGNAL_BYTES - HEADER_BYTES;
 
     private final SpaceHost host;
+    private final AuthorMarks authorMarks;
     private final long sender = ThreadLocalRandom.current().nextLong();
 
     /** Registers a type with the spaces, since snapshots are made without a handle that could name it. */
     public Seats(Spaces spaces, CrdtType<?, ?, ?> type) {
         host = spaces.engine.host;
+        authorMarks = spaces.engine.spaces.writer.authorMarks;
         host.settings().configurations().add(replica -> replica.type(type));
     }
 
@@ -39,6 +47,27 @@ public final class Seats {
     public Seat take(String space) {
         host.checkMayWait("serving a space");
         return new Seat(host, host.acquire(Store.checkName(space)));
+    }
+
+    /**
+     * Starts a follower in the store, and records from now on which users change its spaces.
+     *
+     * @param handler gets the name of a space, and the users who have changed it since the last call that returned. A seat that it takes has
+     *     their changes
+     */
+    public QuietFollower follow(QuietFollower.Plan plan, BiConsumer<String, Set<String>> handler) {
+        authorMarks.keepFor(plan.prefix());
+        return host.store().follow(plan, space -> {
+            Store store = host.store();
+            List<Store.Mark> marks = AuthorMarks.read(store, space);
+            Set<String> authors = new TreeSet<>();
+            marks.forEach(mark -> authors.add(AuthorMarks.authorOf(mark)));
+            handler.accept(space, Collections.unmodifiableSet(authors));
+            if (!marks.isEmpty()) {
+                Store.Head head = store.heads(Collections.singleton(space)).getOrDefault(space, Store.Head.NONE);
+                marks.forEach(mark -> AuthorMarks.delete(store, head.generation(), mark));
+            }
+        });
     }
 
     /** Sends at most {@link #MAX_SIGNAL_BYTES} to the other instances on the same store. They are never stored, and may get lost. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
+import org.crdt4j.spaces.log.AuthorMarks;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,6 +57,9 @@ public final class Writer implements Runnable {
             appends.put(space, new Store.Append(space, generation, List.of()));
         }
     }
+
+    /** Says in which spaces a commit also marks its authors. */
+    public final AuthorMarks authorMarks = new AuthorMarks();
 
     private final String processName;
     private final Leases leases;
@@ -275,9 +279,15 @@ public final class Writer implements Runnable {
             changes.add(new Store.Change(author, Entries.pack(joined)));
         }
         commit.packed.add(new Packed(loaded, batch, bytes));
+        Map<String, byte[]> marks = loaded.beginCommit(batch);
+        for (Unconfirmed.Run run : batch.runs()) {
+            if (run.author() != null) {
+                authorMarks.addTo(marks, loaded.name(), run.author());
+            }
+        }
         commit.appends.put(
                 loaded.name(),
-                new Store.Append(loaded.name(), loaded.generation().number(), changes, loaded.beginCommit(batch)));
+                new Store.Append(loaded.name(), loaded.generation().number(), changes, marks));
     }
 
     private void committed(Commit commit, Map<String, Store.Head> heads) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.store;
 
+import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -136,6 +138,18 @@ public interface Store extends AutoCloseable {
 
     /** Tells a listener of commits and signals until the subscription or the store is closed. It does not wait for the database. */
     Subscription listen(Listener listener);
+
+    /**
+     * Starts a follower that keeps its progress in this store.
+     *
+     * @param handler gets the name of a space. It is called from several threads at once, and may block
+     * @throws IllegalStateException if this kind of store cannot do that
+     */
+    @InternalApi
+    default QuietFollower follow(QuietFollower.Plan plan, Consumer<String> handler) {
+        throw new IllegalStateException(
+                "calls after a change keep their progress in an SQL database: open the spaces with a JdbcStore");
+    }
 
     /** Frees the threads and connections of this object. Leases that were not released expire. */
     @Override

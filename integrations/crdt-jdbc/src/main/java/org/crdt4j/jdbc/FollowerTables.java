@@ -3,7 +3,6 @@ package org.crdt4j.jdbc;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +12,13 @@ final class FollowerTables {
     /** A space that waits, and how often its handler has failed in a row. */
     record Waiting(String space, int failures) {}
 
+    /** A waiting space that one call has taken, and how often its row had been told of a change by then. */
+    record Held(Waiting waiting, long holder, long changes) {}
+
     private static final int MAX_FAILURE_LENGTH = 1_000;
+    private static final String INSERT =
+            "insert into crdt_follower_space as waiting (follower, space, since, due, failures, failure) values (?, ?, ";
+    private static final String OF_HOLDER = " where follower = ? and space = ? and holder = ?";
 
     private final String name;
     private final boolean isPostgres;
@@ -79,16 +84,69 @@ final class FollowerTables {
                 .orElseThrow(() -> new SQLException("its row of the table crdt_follower was deleted"));
     }
 
-    /** Moves the position, and lets the spaces wait that have changed in between. Does nothing if another process has moved it. */
-    void advance(Session session, long from, long to, Collection<String> spaces) throws SQLException {
-        if (session.update("update crdt_follower set feed = ? where name = ? and feed = ?", to, name, from) == 0) {
-            return;
-        }
-        String sql = "insert into crdt_follower_space as waiting values (?, ?, " + now + ", " + now + ", 0, null)"
+    /** Moves the position. Returns false if another process has moved it. */
+    boolean advance(Session session, long from, long to) throws SQLException {
+        return session.update("update crdt_follower set feed = ? where name = ? and feed = ?", to, name, from) == 1;
+    }
+
+    /** Lets a space that has changed wait for an attempt, which is due now. */
+    void changed(Session session, String space) throws SQLException {
+        String sql = INSERT + now + ", " + now + ", 0, null)"
                 + " on conflict (follower, space) do update set due = excluded.due where waiting.due > excluded.due";
-        for (String space : spaces) {
-            session.update(sql, name, space);
-        }
+        session.update(sql, name, space);
+    }
+
+    /** Lets a space that has changed wait until it is quiet. One that is failing keeps its pause, or each keystroke would end that. */
+    void changed(Session session, String space, Duration quiet, Duration longestWait) throws SQLException {
+        String sql = INSERT + now + ", " + now + " + ?, 0, null) on conflict (follower, space) do update"
+                + " set changes = waiting.changes + 1, due = case when waiting.failures > 0 then waiting.due else "
+                + (isPostgres ? "least" : "min") + "(excluded.due, waiting.since + ?) end";
+        session.update(sql, name, space, quiet.toMillis(), longestWait.toMillis());
+    }
+
+    /** Returns the spaces that are due and that no call holds, first those that have been due for longest. */
+    List<String> free(Session session, int limit) throws SQLException {
+        String sql = "select space from crdt_follower_space where follower = ? and due <= (select " + now
+                + ") and held_until <= (select " + now + ") order by due limit ?";
+        return session.query(sql, row -> row.getString(1), name, limit);
+    }
+
+    /** Takes a space for one call, unless it is no longer {@linkplain #free free}. */
+    Optional<Held> hold(Session session, String space, long holder, Duration time) throws SQLException {
+        session.update(
+                "update crdt_follower_space set holder = ?, held_until = " + now + " + ?"
+                        + " where follower = ? and space = ? and due <= " + now + " and held_until <= " + now,
+                holder,
+                time.toMillis(),
+                name,
+                space);
+        Session.Row<Held> held = row -> new Held(new Waiting(space, row.getInt(1)), holder, row.getLong(2));
+        return session
+                .query("select failures, changes from crdt_follower_space" + OF_HOLDER, held, name, space, holder)
+                .stream()
+                .findFirst();
+    }
+
+    /** Holds a space for longer. Returns false if another call has taken it. */
+    boolean renew(Session session, Held held, Duration time) throws SQLException {
+        String sql = "update crdt_follower_space set held_until = " + now + " + ?" + OF_HOLDER;
+        return session.update(sql, time.toMillis(), name, held.waiting.space, held.holder) == 1;
+    }
+
+    /** Ends a call that has succeeded. A space that has changed meanwhile waits again. */
+    void handled(Session session, Held held, Duration quiet) throws SQLException {
+        String space = held.waiting.space;
+        String delete = "delete from crdt_follower_space" + OF_HOLDER + " and changes = ?";
+        session.update(delete, name, space, held.holder, held.changes);
+        String again = "update crdt_follower_space set holder = 0, held_until = 0, failures = 0, failure = null,"
+                + " since = " + now + ", due = " + now + " + ?" + OF_HOLDER;
+        session.update(again, quiet.toMillis(), name, space, held.holder);
+    }
+
+    /** Ends a call. Returns false if another call has taken its space. */
+    boolean release(Session session, Held held) throws SQLException {
+        String sql = "update crdt_follower_space set holder = 0, held_until = 0" + OF_HOLDER;
+        return session.update(sql, name, held.waiting.space, held.holder) == 1;
     }
 
     /** Returns the space whose attempt has been due for longest. */
@@ -120,7 +178,7 @@ final class FollowerTables {
     void failed(Session session, Waiting waiting, Duration pause, String failure) throws SQLException {
         String text = failure.substring(0, Math.min(failure.length(), MAX_FAILURE_LENGTH));
         session.update(
-                "insert into crdt_follower_space values (?, ?, " + now + ", " + now + " + ?, ?, ?)"
+                INSERT + now + ", " + now + " + ?, ?, ?)"
                         + " on conflict (follower, space) do update"
                         + " set due = excluded.due, failures = excluded.failures, failure = excluded.failure",
                 name,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.jdbc.FollowerTables.Waiting;
 import org.crdt4j.spaces.Space;
-import org.crdt4j.spaces.SpaceChange;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.StoreException;
 
@@ -26,17 +24,15 @@ import org.crdt4j.spaces.store.StoreException;
  */
 final class Following {
 
-    private static final int PAGE = 500;
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    private static final int PAGE = FollowerQueue.PAGE;
 
     private final String name;
-    private final String prefix;
     private final Duration timeout;
     private final Spaces spaces;
     private final SpaceFollower.Transactions transactions;
     private final SpaceFollower.Handler handler;
     private final FollowerTables tables;
+    private final FollowerQueue queue;
 
     /** Registers the follower in the database. */
     Following(
@@ -47,26 +43,17 @@ final class Following {
             SpaceFollower.Transactions transactions,
             SpaceFollower.Handler handler) {
         this.name = name;
-        this.prefix = prefix;
         this.timeout = timeout;
         this.spaces = spaces;
         this.transactions = transactions;
         this.handler = handler;
         tables = new FollowerTables(name, inTransaction(session -> Database.of(session.connection())));
-        step(session -> {
-            tables.create(session);
-            return true;
-        });
-        String stored = step(session -> tables.register(session, prefix));
-        if (!stored.equals(prefix)) {
-            throw new IllegalStateException("the follower '" + name + "' has followed the prefix '" + stored
-                    + "', so it would miss earlier changes under '" + prefix + "': give it a new name");
-        }
+        queue = new FollowerQueue(name, prefix, tables, this::step, this::feed);
     }
 
     /** Takes a few steps, and returns false if there is nothing to do or another process is working. */
     boolean work(BooleanSupplier goesOn) {
-        boolean hasWorked = collect(false);
+        boolean hasWorked = queue.collect(false, tables::changed);
         for (int count = 0; count < PAGE && goesOn.getAsBoolean(); count++) {
             Optional<Waiting> next = step(tables::next);
             if (next.isEmpty() || !handle(next.orElseThrow(), false)) {
@@ -81,7 +68,7 @@ final class Following {
     void catchUp() {
         boolean hasMore = true;
         while (hasMore) {
-            hasMore = collect(true);
+            hasMore = queue.collect(true, tables::changed);
         }
         List<Waiting> page = step(session -> tables.waitingAfter(session, "", PAGE));
         while (!page.isEmpty()) {
@@ -92,33 +79,12 @@ final class Following {
     }
 
     SpaceFollower.Lag lag() {
-        long uncollected = namesIn(spaces.changes(step(tables::position), PAGE)).size();
-        SpaceFollower.Lag lag = step(tables::lag);
-        return new SpaceFollower.Lag(lag.waiting() + uncollected, lag.failing(), lag.delay());
+        return queue.lag();
     }
 
-    /* Returns whether the feed may have more. It is read outside the transaction, because reading it writes to the store. */
-    private boolean collect(boolean waitsForLock) {
-        long from = step(tables::position);
-        List<SpaceChange> page = spaces.changes(from, PAGE);
-        return !page.isEmpty()
-                && step(session -> {
-                    boolean isLocked = tables.lock(session, waitsForLock);
-                    if (isLocked) {
-                        tables.advance(session, from, lastOf(page), namesIn(page));
-                    }
-                    return isLocked && (page.size() == PAGE || tables.position(session) < lastOf(page));
-                });
-    }
-
-    private static long lastOf(List<SpaceChange> page) {
-        return page.get(page.size() - 1).position();
-    }
-
-    private List<String> namesIn(List<SpaceChange> page) {
-        return page.stream()
-                .map(SpaceChange::space)
-                .filter(space -> space.startsWith(prefix))
+    private List<FollowerQueue.Change> feed(long after) {
+        return spaces.changes(after, PAGE).stream()
+                .map(change -> new FollowerQueue.Change(change.position(), change.space()))
                 .toList();
     }
 
@@ -133,27 +99,13 @@ final class Following {
             if (!attempt.hasBegun) {
                 throw failure;
             }
-            retryLater(waiting, failure instanceof CompletionException ? causeOf(failure) : failure);
+            queue.retryLater(waiting, failure instanceof CompletionException ? causeOf(failure) : failure, session -> true);
             return true;
         }
     }
 
     private static Throwable causeOf(Throwable wrapper) {
         return wrapper.getCause() == null ? wrapper : wrapper.getCause();
-    }
-
-    private void retryLater(Waiting waiting, Throwable failure) {
-        Duration doubled = FIRST_PAUSE.multipliedBy(1L << Math.min(waiting.failures(), Short.SIZE));
-        Duration pause = doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
-        Listeners.LOG.log(
-                waiting.failures() == 0 ? Level.WARNING : Level.DEBUG,
-                "The follower '" + name + "' has failed for the space '" + waiting.space()
-                        + "', and will try it again.",
-                failure);
-        step(session -> {
-            tables.failed(session, waiting, pause, failure.toString());
-            return true;
-        });
     }
 
     private void await(CompletableFuture<Void> stored) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.spaces.store.QuietFollower;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -237,6 +240,24 @@ public final class JdbcStore implements Store {
             }
         }
         return subscription;
+    }
+
+    @InternalApi
+    @Override
+    public QuietFollower follow(QuietFollower.Plan plan, Consumer<String> handler) {
+        String action = "use the tables of followers";
+        FollowerQueue.Steps steps = new FollowerQueue.Steps() {
+            @Override
+            public <R> R write(Session.Work<R> work) {
+                return call(action, ready -> ready.transaction(work));
+            }
+
+            @Override
+            public <R> R read(Session.Work<R> work) {
+                return query(action, work);
+            }
+        };
+        return QuietFollowing.start(this, call(action, Dialect::database), steps, plan, handler);
     }
 
     @Override

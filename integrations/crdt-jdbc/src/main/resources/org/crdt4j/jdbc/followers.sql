@@ -8,6 +8,8 @@ create table crdt_follower (
 );
 
 -- The spaces that have changed before that position, and that the follower has not handled yet. "due" is the time of the next attempt.
+-- A follower that calls its handler outside a transaction holds the row meanwhile: "holder" is random for each call, and is valid until
+-- "held_until". "changes" grows when the space changes again.
 create table crdt_follower_space (
     follower text not null,
     space text not null,
@@ -15,6 +17,9 @@ create table crdt_follower_space (
     due bigint not null,
     failures integer not null,
     failure text,
+    changes bigint not null default 0,
+    holder bigint not null default 0,
+    held_until bigint not null default 0,
     primary key (follower, space)
 );
 
