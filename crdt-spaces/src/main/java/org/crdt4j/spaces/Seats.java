@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.crdt4j.spaces.log.AuthorMarks;
-import org.crdt4j.spaces.store.QuietFollower;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,6 +18,8 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.log.AuthorMarks;
+import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 
 /** What the server for editors needs of open spaces. Thread-safe. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.store;
 
-import java.util.function.Consumer;
-import org.crdt4j.annotation.InternalApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -10,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**

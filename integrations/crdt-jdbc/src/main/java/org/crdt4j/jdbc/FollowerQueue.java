@@ -93,7 +93,10 @@ final class FollowerQueue {
     }
 
     private List<String> namesIn(List<Change> page) {
-        return page.stream().map(Change::space).filter(space -> space.startsWith(prefix)).toList();
+        return page.stream()
+                .map(Change::space)
+                .filter(space -> space.startsWith(prefix))
+                .toList();
     }
 
     /**

@@ -99,7 +99,8 @@ final class Following {
             if (!attempt.hasBegun) {
                 throw failure;
             }
-            queue.retryLater(waiting, failure instanceof CompletionException ? causeOf(failure) : failure, session -> true);
+            queue.retryLater(
+                    waiting, failure instanceof CompletionException ? causeOf(failure) : failure, session -> true);
             return true;
         }
     }

@@ -57,7 +57,8 @@ final class QuietFollowing implements QuietFollower {
     }
 
     /** Registers a follower in the database of a store, and starts it. */
-    static QuietFollower start(Store store, Database kind, FollowerQueue.Steps steps, Plan plan, Consumer<String> handler) {
+    static QuietFollower start(
+            Store store, Database kind, FollowerQueue.Steps steps, Plan plan, Consumer<String> handler) {
         QuietFollowing follower = new QuietFollowing(store, kind, steps, plan, handler);
         follower.threads.execute(follower::follow);
         return follower;
@@ -81,7 +82,8 @@ final class QuietFollowing implements QuietFollower {
                 isFailing = false;
             } catch (RuntimeException | Error failure) {
                 Level level = isFailing || isClosed ? Level.DEBUG : Level.WARNING;
-                Listeners.LOG.log(level, "The follower '" + plan.name() + "' cannot work now, and keeps trying.", failure);
+                Listeners.LOG.log(
+                        level, "The follower '" + plan.name() + "' cannot work now, and keeps trying.", failure);
                 isFailing = true;
             }
             if (!hasMore) {
@@ -113,7 +115,9 @@ final class QuietFollowing implements QuietFollower {
 
     private void beginCalls() {
         long now = System.nanoTime();
-        long quick = running.values().stream().filter(times -> now - times.began < SLOW_NANOS).count();
+        long quick = running.values().stream()
+                .filter(times -> now - times.began < SLOW_NANOS)
+                .count();
         int room = (int) Math.min(QUICK_CALLS - quick, ALL_CALLS - running.size());
         if (room <= 0) {
             return;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -60,7 +61,8 @@ final class QuietFollowerTest {
     }
 
     private QuietFollower follow(Consumer<String> handler) {
-        return fixtures.closing(stores.get().follow(new QuietFollower.Plan("copies", "doc/", SHORT, DAY, DAY), handler));
+        return fixtures.closing(
+                stores.get().follow(new QuietFollower.Plan("copies", "doc/", SHORT, DAY, DAY), handler));
     }
 
     private void change(String space) throws FencedException {

@@ -51,6 +51,9 @@ public final class SocketServer implements AutoCloseable {
         jetty.addConnector(connector);
         settings.endpoints.forEach((path, endpoint) -> endpoints.put(path, Links.start(endpoint)));
         jetty.setHandler(new Upgrades(endpoints, settings.origins));
+        if (settings.routes != null) {
+            jetty.insertHandler(new PlainRequests(settings.routes));
+        }
     }
 
     /** Returns a builder for a server on a free port of 127.0.0.1. */
@@ -81,6 +84,10 @@ public final class SocketServer implements AutoCloseable {
         private int port;
         private Origins origins = new Origins(List.of());
         private @Nullable SSLContext tls;
+
+        /* set by the builder of a YServer */
+        @Nullable
+        HttpRoutes routes;
 
         private Builder() {}
 

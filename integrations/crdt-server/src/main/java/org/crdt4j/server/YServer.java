@@ -3,12 +3,19 @@ package org.crdt4j.server;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.endpoint.YChangedDocument;
+import org.crdt4j.yjs.endpoint.YCustomMessage;
+import org.crdt4j.yjs.endpoint.YEditor;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.crdt4j.yjs.endpoint.YGrant;
 import org.crdt4j.yjs.endpoint.YLimits;
@@ -74,6 +81,7 @@ public final class YServer implements AutoCloseable {
         private final SocketServer.Builder sockets = SocketServer.builder();
         private String host = "127.0.0.1";
         private boolean hasAccess;
+        private @Nullable Function<YEditors, HttpRoutes> routes;
 
         private Builder(YEditors.Builder editors) {
             this.editors = editors.access(request -> YGrant.write("anonymous"));
@@ -135,6 +143,49 @@ public final class YServer implements AutoCloseable {
             return this;
         }
 
+        /** Sets the listener for messages of the application's own kinds, see {@link YEditors.Builder#onCustomMessage}. */
+        public Builder onCustomMessage(Consumer<? super YCustomMessage> listener) {
+            editors.onCustomMessage(listener);
+            return this;
+        }
+
+        /** Sets where a new document gets its content, see {@link YEditors.Builder#firstContent}. */
+        public Builder firstContent(BiConsumer<? super String, ? super YDocument> hook) {
+            editors.firstContent(hook);
+            return this;
+        }
+
+        /** Sets the listener for documents that have changed and then been quiet, see {@link YEditors.Builder#onChanged}. */
+        public Builder onChanged(Consumer<? super YChangedDocument> listener) {
+            editors.onChanged(listener);
+            return this;
+        }
+
+        /** Sets when {@link #onChanged} is called, see {@link YEditors.Builder#quietPeriod}. */
+        public Builder quietPeriod(Duration quiet, Duration longestWait) {
+            editors.quietPeriod(quiet, longestWait);
+            return this;
+        }
+
+        /** Sets the listener for editors that have been granted a document, see {@link YEditors.Builder#onConnect}. */
+        public Builder onConnect(Consumer<? super YEditor> listener) {
+            editors.onConnect(listener);
+            return this;
+        }
+
+        /** Sets the listener for editors that have left, see {@link YEditors.Builder#onDisconnect}. */
+        public Builder onDisconnect(Consumer<? super YEditor> listener) {
+            editors.onDisconnect(listener);
+            return this;
+        }
+
+        /** Sets what answers the requests that ask for no WebSocket. */
+        @InternalApi
+        public Builder routes(Function<YEditors, HttpRoutes> factory) {
+            routes = factory;
+            return this;
+        }
+
         /**
          * Starts the server. It listens when this returns.
          *
@@ -149,6 +200,7 @@ public final class YServer implements AutoCloseable {
             }
             YEditors started = editors.build();
             try {
+                sockets.routes = routes == null ? null : routes.apply(started);
                 return new YServer(started, sockets.startWith(started));
             } catch (RuntimeException | Error failure) {
                 started.close();

@@ -16,6 +16,11 @@ interface DocumentBackend {
     /** Returns whether the document has what is stored elsewhere. Until then no browser is told that it is synchronised. */
     boolean isLoaded();
 
+    /** Returns whether the application has yet to give the document its first content. An edit would take the place of that. */
+    default boolean awaitsFirstContent() {
+        return false;
+    }
+
     /** Returns how often the space around the document was deleted. */
     int deletions();
 

@@ -47,6 +47,7 @@ final class DocumentConnection implements YConnection {
     private final Protocol protocol;
     private final Channel channel;
     private final SerialQueue queue;
+    private final Hooks.Visit visit;
     private final AtomicReference<Question> latestQuestion = new AtomicReference<>(new Question(0, ""));
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -70,6 +71,7 @@ final class DocumentConnection implements YConnection {
         this.protocol = protocol;
         this.channel = channel;
         this.queue = queue;
+        this.visit = editors.hooks.newVisit();
     }
 
     /** Asks the access function with the first token or a new one. The first grant opens the document. */
@@ -126,6 +128,7 @@ final class DocumentConnection implements YConnection {
         YSession.Editor editor = new YSession.Editor(grant.access(), grant.user(), grant.author());
         YSession present = session;
         if (present != null) {
+            visit.granted(grant);
             present.setEditor(editor);
             return;
         }
@@ -135,6 +138,7 @@ final class DocumentConnection implements YConnection {
             opened.close();
         } else {
             opened.begin();
+            visit.begin(new YEditor(document, handshake, protocol, opened, grant));
         }
     }
 
@@ -162,11 +166,9 @@ final class DocumentConnection implements YConnection {
             return;
         }
         if (kind == Messages.STATELESS && protocol == Protocol.HOCUSPOCUS) {
-            editors.tell(new YMessage(
-                    document,
-                    permission.grant,
-                    in.string(),
-                    answer -> present.sendStateless(Messages.stateless(answer))));
+            visit.tellStateless(in.string());
+        } else if (Hooks.isCustom(protocol, kind)) {
+            visit.tellCustom(kind, in);
         } else {
             present.receive(kind, in);
         }
@@ -216,6 +218,7 @@ final class DocumentConnection implements YConnection {
     /** Closes the document because the browser has left. Thread-safe. */
     void close() {
         isClosed.set(true);
+        visit.end();
         editors.remove(this);
         YSession present = session;
         if (present != null) {

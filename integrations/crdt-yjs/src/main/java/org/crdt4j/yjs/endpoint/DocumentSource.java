@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.yjs.ReplicatedYDocument;
 
 /** The documents of {@link YEditors}, by the names that pages use. Thread-safe. */
@@ -12,6 +16,17 @@ interface DocumentSource {
 
     /** Sends a stateless message to the other processes, if that is possible. */
     default void broadcast(String name, String text) {}
+
+    /** Starts the hooks that need a store. The builder lets only spaces have them. */
+    default void start(Hooks.Settings hooks, Executor threads, Consumer<String> accessChanged) {}
+
+    /** Tells the other processes that the rights to a document may have changed, if that is possible. An empty name stands for all. */
+    default void accessChanged(String name) {}
+
+    /** Returns the follower that calls the hook for changed documents, if there is one. */
+    default Optional<QuietFollower> follower() {
+        return Optional.empty();
+    }
 
     default void close() {}
 }

@@ -69,7 +69,12 @@ final class EditorSocket implements QueuedSession {
 
     @Override
     public boolean isSlow(byte[] message) {
-        return shared != null ? HocuspocusSocket.callsTheApplication(message) : single == null;
+        return shared != null ? HocuspocusSocket.callsTheApplication(message) : single == null || isCustom(message);
+    }
+
+    /* The first byte tells, because a kind that needs more bytes is above those of the protocol. */
+    private static boolean isCustom(byte[] message) {
+        return message.length > 0 && Hooks.isCustom(Protocol.Y_WEBSOCKET, message[0] & 0xFF);
     }
 
     @Override
@@ -191,7 +196,7 @@ final class EditorSocket implements QueuedSession {
                 new DocumentConnection(editors, handshake.path(), handshake, Protocol.Y_WEBSOCKET, this, queue);
 
         Task taskFor(byte[] message, boolean isFirst) {
-            return new Task(queue, isFirst, () -> {
+            return new Task(queue, isFirst || isCustom(message), () -> {
                 if (isFirst) {
                     document.authenticate(handshake.parameter("token").orElse(""));
                 }

@@ -66,16 +66,20 @@ final class HocuspocusSocket {
         return addresses.values().stream().anyMatch(Address::mayWrite);
     }
 
-    /** Returns whether a message is for the access function or the listener for stateless messages. */
+    /** Returns whether a message is for the access function or a hook. */
     static boolean callsTheApplication(byte[] message) {
         try {
             ByteInput in = new ByteInput(message);
             ByteInput unused = in.part();
             long kind = in.number();
-            return kind == Messages.AUTHENTICATION || kind == Messages.STATELESS;
+            return kind == Messages.AUTHENTICATION || isForAHook(kind);
         } catch (CorruptDataException pingOrInvalid) {
             return false;
         }
+    }
+
+    private static boolean isForAHook(long kind) {
+        return kind == Messages.STATELESS || Hooks.isCustom(Protocol.HOCUSPOCUS, kind);
     }
 
     /** Returns what has to be done for a message; null if there is nothing. */
@@ -104,7 +108,7 @@ final class HocuspocusSocket {
         } else if (kind == Messages.CLOSE) {
             return address.leave();
         }
-        return new Task(address.queue, kind == Messages.STATELESS, () -> address.receive(kind, in));
+        return new Task(address.queue, isForAHook(kind), () -> address.receive(kind, in));
     }
 
     private void keep(Early message) {

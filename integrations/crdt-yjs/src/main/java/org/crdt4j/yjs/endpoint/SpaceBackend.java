@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.Seats;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A document as a space of its own. The room ends with the replica of the space: after a fence its browsers reconnect, and so send again what
@@ -22,9 +23,15 @@ final class SpaceBackend implements DocumentBackend {
     private final ReplicatedYDocument named;
     private final SignalledPresence presence;
     private final Supplier<Subscription> signals;
+    private final FirstContent.@Nullable Request firstContent;
 
     /** @param signals begins to pass the signals of other processes to the presence */
-    SpaceBackend(Seats.Seat seat, SignalledPresence presence, Supplier<Subscription> signals) {
+    SpaceBackend(
+            Seats.Seat seat,
+            FirstContent.@Nullable Request firstContent,
+            SignalledPresence presence,
+            Supplier<Subscription> signals) {
+        this.firstContent = firstContent;
         this.seat = seat;
         this.named = ReplicatedYDocument.of(seat.replica(), OBJECT);
         this.presence = presence;
@@ -38,7 +45,12 @@ final class SpaceBackend implements DocumentBackend {
 
     @Override
     public boolean isLoaded() {
-        return seat.isWhole();
+        return seat.isWhole() && !awaitsFirstContent();
+    }
+
+    @Override
+    public boolean awaitsFirstContent() {
+        return firstContent != null && !firstContent.isDone();
     }
 
     @Override
@@ -90,6 +102,9 @@ final class SpaceBackend implements DocumentBackend {
     @Override
     public void resume() {
         presence.resume();
+        if (firstContent != null) {
+            firstContent.resume();
+        }
     }
 
     @Override

@@ -3,18 +3,26 @@ package org.crdt4j.yjs.endpoint;
 
 import java.lang.System.Logger.Level;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.Seats;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
+import org.jspecify.annotations.Nullable;
 
 /** Documents as spaces, and the signals between the processes that have them open. */
 final class SpaceSource implements DocumentSource {
+
+    /* A signal has to name a space, also if it is about many. */
+    private static final String ALL_DOCUMENTS = "editors";
 
     private final Spaces spaces;
     private final String prefix;
@@ -25,17 +33,49 @@ final class SpaceSource implements DocumentSource {
     /* by the name of the space */
     private final Map<String, SignalledPresence> listening = new ConcurrentHashMap<>();
 
+    /* These are set within the constructor of the editors. */
+    private @Nullable FirstContent firstContent;
+    private @Nullable QuietFollower follower;
+    private volatile Consumer<String> onAccessChanged = name -> {};
+
     SpaceSource(Spaces spaces, String prefix, YLimits limits, LongSupplier nanoTime) {
         this.spaces = spaces;
         this.prefix = prefix;
         this.seats = new Seats(spaces, ReplicatedYDocument.type());
-        this.rooms = new Rooms(name -> open(prefix + name, nanoTime), limits, nanoTime);
+        this.rooms = new Rooms(name -> open(name, nanoTime), limits, nanoTime);
         this.signals = seats.onSignal(this::signalled);
     }
 
-    private DocumentBackend open(String space, LongSupplier nanoTime) {
+    @Override
+    public void start(Hooks.Settings hooks, Executor threads, Consumer<String> accessChanged) {
+        onAccessChanged = name -> threads.execute(() -> accessChanged.accept(name));
+        if (hooks.firstContent != null) {
+            firstContent = new FirstContent(hooks.firstContent, rooms, threads);
+        }
+        if (hooks.onChanged != null) {
+            follower = new ChangedDocuments(seats, prefix, hooks.onChanged)
+                    .follow(hooks.quiet, hooks.longestWait, hooks.takeover);
+        }
+    }
+
+    @Override
+    public Optional<QuietFollower> follower() {
+        return Optional.ofNullable(follower);
+    }
+
+    @Override
+    public void accessChanged(String name) {
+        ByteOutput signal = new ByteOutput().octet(SignalledPresence.ACCESS_CHANGED);
+        seats.signal(ALL_DOCUMENTS, signal.string(prefix).string(name).toBytes());
+    }
+
+    private DocumentBackend open(String name, LongSupplier nanoTime) {
+        String space = prefix + name;
+        Seats.Seat seat = seats.take(space);
+        FirstContent.Request request =
+                firstContent == null ? null : firstContent.request(name, spaces.space(space), seat);
         SignalledPresence presence = new SignalledPresence(data -> seats.signal(space, data), nanoTime);
-        return new SpaceBackend(seats.take(space), presence, () -> {
+        return new SpaceBackend(seat, request, presence, () -> {
             listening.put(space, presence);
             return () -> listening.remove(space, presence);
         });
@@ -43,12 +83,15 @@ final class SpaceSource implements DocumentSource {
 
     private void signalled(String space, byte[] data) {
         SignalledPresence presence = listening.get(space);
-        if (presence == null) {
-            return;
-        }
         try {
             ByteInput in = new ByteInput(data);
             int kind = in.octet();
+            if (kind == SignalledPresence.ACCESS_CHANGED && in.string().equals(prefix)) {
+                onAccessChanged.accept(in.string());
+            }
+            if (presence == null) {
+                return;
+            }
             Room room = rooms.find(space.substring(prefix.length()));
             if (kind == SignalledPresence.HELLO || kind == SignalledPresence.STATES) {
                 presence.take(kind, in);
@@ -85,5 +128,6 @@ final class SpaceSource implements DocumentSource {
     @Override
     public void close() {
         signals.close();
+        follower().ifPresent(QuietFollower::close);
     }
 }

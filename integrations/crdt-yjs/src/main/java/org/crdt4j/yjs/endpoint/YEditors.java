@@ -1,24 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.Workers;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.YDocument;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +41,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     private static final int THREADS_OF_STRANGERS = 256;
 
     final Rooms rooms;
+    final Hooks hooks;
 
     /** Runs the queues of the documents on all sockets. */
     final Workers workers = new Workers("crdt4j-editors", WORKERS);
@@ -48,7 +55,6 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     private final DocumentSource source;
     private final String prefix;
     private final Function<? super YRequest, ? extends @Nullable YGrant> access;
-    private final Consumer<? super YMessage> onStateless;
     private final Set<DocumentConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
@@ -58,7 +64,21 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         this.rooms.isKeepingDeleted = settings.isKeepingDeleted;
         this.prefix = settings.prefix;
         this.access = access;
-        this.onStateless = settings.onStateless;
+        this.hooks = new Hooks(settings.hooks);
+    }
+
+    private YEditors start(Hooks.Settings settings) {
+        try {
+            if (settings.needsSpaces() && !(source instanceof SpaceSource)) {
+                throw new IllegalStateException(
+                        "firstContent and onChanged need a database: build the editors on spaces, not on a replica");
+            }
+            source.start(settings, hooks.threads, this::accessChangedElsewhere);
+            return this;
+        } catch (RuntimeException | Error failure) {
+            close();
+            throw failure;
+        }
     }
 
     /**
@@ -91,6 +111,22 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         return rooms.sessions(document);
     }
 
+    /** Returns the editors that have a document open at this process, in the order in which they have connected. */
+    public List<YEditor> connected(String document) {
+        return hooks.connected(document);
+    }
+
+    /** {@return the names of the documents that editors have open at this process, sorted} */
+    public Set<String> openDocuments() {
+        return hooks.openDocuments();
+    }
+
+    /** {@return how many documents wait for the hook {@code onChanged}, if there is one} This asks the store. */
+    @InternalApi
+    public Optional<QuietFollower.Backlog> unreportedChanges() {
+        return source.follower().map(QuietFollower::backlog);
+    }
+
     /** Asks the access function again for all editors at this process, on the calling thread. */
     public void accessChanged() {
         connections.forEach(DocumentConnection::recheck);
@@ -101,6 +137,29 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         connections.stream()
                 .filter(connection -> connection.document.equals(document))
                 .forEach(DocumentConnection::recheck);
+    }
+
+    /**
+     * Does what {@link #accessChanged()} does, and tells the other processes on the same store to do so too. It does not wait for them, and
+     * the signal may get lost, so also let grants {@linkplain YGrant#validFor expire}. With a replica it reaches only this node.
+     */
+    public void accessChangedEverywhere() {
+        source.accessChanged("");
+        accessChanged();
+    }
+
+    /** Does what {@link #accessChangedEverywhere()} does, for the editors of one document. */
+    public void accessChangedEverywhere(String document) {
+        source.accessChanged(checkName(document));
+        accessChanged(document);
+    }
+
+    private void accessChangedElsewhere(String document) {
+        if (document.isEmpty()) {
+            accessChanged();
+        } else {
+            accessChanged(document);
+        }
     }
 
     /**
@@ -140,6 +199,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         connections.forEach(connection -> connection.close(YSession.RECONNECT, "the server stops"));
         source.close();
         workers.close();
+        hooks.close();
     }
 
     private String checkName(String document) {
@@ -174,23 +234,16 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         return grant == null ? YGrant.none() : grant;
     }
 
-    void tell(YMessage message) {
-        try {
-            ApplicationCode.run(() -> onStateless.accept(message));
-        } catch (RuntimeException failure) {
-            YSession.LOGGER.log(Level.ERROR, "the listener for stateless messages failed", failure);
-        }
-    }
-
     /** The settings of the editors. Only the access has to be set. */
     public static final class Builder {
 
         private final Function<Builder, DocumentSource> sources;
         private @Nullable Function<? super YRequest, ? extends @Nullable YGrant> access;
-        private Consumer<? super YMessage> onStateless = message -> {};
         private YLimits limits = YLimits.defaults();
         private String prefix = "doc/";
         private boolean isKeepingDeleted;
+
+        final Hooks.Settings hooks = new Hooks.Settings();
 
         /* set by tests */
         LongSupplier nanoTime = YEndpoint.CLOCK;
@@ -234,21 +287,86 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
 
         /** Sets the listener for stateless messages. While it runs, the later messages of the sender for that document wait. */
         public Builder onStateless(Consumer<? super YMessage> listener) {
-            onStateless = Objects.requireNonNull(listener, "listener");
+            hooks.onStateless = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        /**
+         * Sets the listener for messages of the application's own kinds: 4 or more with y-websocket, 11 or more with Hocuspocus. While it runs,
+         * the later messages of the sender for that document wait. Without a listener such messages are ignored.
+         */
+        public Builder onCustomMessage(Consumer<? super YCustomMessage> listener) {
+            hooks.onCustomMessage = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        /**
+         * Sets where a new document gets its content. The content is stored once, also if several processes open the document together. Each
+         * of them may call the hook, so give it no other effects. Needs spaces.
+         *
+         * @param hook gets the name and an empty draft when an editor opens a document that nobody has written. If it writes nothing, the
+         *     document starts empty. If it throws, it is called again after a pause. Only the editors of that document wait for it
+         */
+        public Builder firstContent(BiConsumer<? super String, ? super YDocument> hook) {
+            hooks.firstContent = Objects.requireNonNull(hook, "hook");
+            return this;
+        }
+
+        /**
+         * Sets the listener for documents that have changed or were deleted, and have then been {@linkplain #quietPeriod quiet}. Set it in
+         * every process; one of them makes the call. At its first start it gets all documents that exist. Needs spaces in a {@code JdbcStore}.
+         *
+         * @param listener is called at least once after the last change: if it throws or its process ends, the call is repeated. It is called
+         *     for several documents at once, and one at a time for each. Edits do not wait for it
+         */
+        public Builder onChanged(Consumer<? super YChangedDocument> listener) {
+            hooks.onChanged = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        /**
+         * Sets when {@link #onChanged} is called.
+         *
+         * @param quiet how long a document has to stay unchanged, 2 seconds by default
+         * @param longestWait the time after which a document that keeps changing gets a call, 10 seconds by default
+         * @throws IllegalArgumentException unless both are from zero to a day, and the second is at least the first
+         */
+        public Builder quietPeriod(Duration quiet, Duration longestWait) {
+            if (quiet.isNegative()
+                    || longestWait.compareTo(quiet) < 0
+                    || longestWait.compareTo(Duration.ofDays(1)) > 0) {
+                throw new IllegalArgumentException(
+                        "the quiet period must be zero or more, and the longest wait from that to a day, not " + quiet
+                                + " and " + longestWait);
+            }
+            hooks.quiet = quiet;
+            hooks.longestWait = longestWait;
+            return this;
+        }
+
+        /** Sets the listener for editors that have been granted a document. While it runs, that editor waits for that document. */
+        public Builder onConnect(Consumer<? super YEditor> listener) {
+            hooks.onConnect = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        /** Sets the listener for editors that have left or were closed. It is called once after each connect, unless the process is killed. */
+        public Builder onDisconnect(Consumer<? super YEditor> listener) {
+            hooks.onDisconnect = Objects.requireNonNull(listener, "listener");
             return this;
         }
 
         /**
          * Creates the editors.
          *
-         * @throws IllegalStateException if the access is not set
+         * @throws IllegalStateException if the access is not set, or a hook needs a database that the editors do not have
          */
         public YEditors build() {
             if (access == null) {
                 throw new IllegalStateException(
                         "say who may open documents: call access(...), with request -> YGrant.write(\"anonymous\") for everybody");
             }
-            return new YEditors(this, access);
+            return new YEditors(this, access).start(hooks);
         }
     }
 }

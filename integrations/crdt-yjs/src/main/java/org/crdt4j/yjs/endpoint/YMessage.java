@@ -2,26 +2,28 @@
 package org.crdt4j.yjs.endpoint;
 
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /** A stateless message of a Hocuspocus provider: text for the application, which is no part of the document. Thread-safe. */
 public final class YMessage {
 
-    private final String document;
+    private final YEditor editor;
     private final YGrant sender;
     private final String text;
-    private final Consumer<String> replies;
 
-    YMessage(String document, YGrant sender, String text, Consumer<String> replies) {
-        this.document = document;
-        this.sender = sender;
+    YMessage(YEditor editor, String text) {
+        this.editor = editor;
+        this.sender = editor.grant();
         this.text = text;
-        this.replies = replies;
     }
 
     /** {@return the name of the document} */
     public String document() {
-        return document;
+        return editor.document();
+    }
+
+    /** {@return the page that has sent the message} */
+    public YEditor editor() {
+        return editor;
     }
 
     /** {@return the user and the rights of the sender; readers can send messages too} */
@@ -36,11 +38,11 @@ public final class YMessage {
 
     /** Sends a message to the sender alone, unless it has closed the document. */
     public void reply(String answer) {
-        replies.accept(Objects.requireNonNull(answer, "answer"));
+        editor.sendStateless(Objects.requireNonNull(answer, "answer"));
     }
 
     @Override
     public String toString() {
-        return "YMessage[" + document + ", " + text.length() + " characters]";
+        return "YMessage[" + document() + ", " + text.length() + " characters]";
     }
 }

@@ -258,6 +258,8 @@ public final class YSession implements AutoCloseable {
             } else {
                 deny(update, isAnswer, "this document is read-only");
             }
+        } else if (room.backend.awaitsFirstContent()) {
+            putOff(update, isAnswer);
         } else if (hasRoom(update, isAnswer)) {
             if (protocol == Protocol.HOCUSPOCUS) { // the provider gets an acknowledgement instead
                 sender.expectOwnUpdate(update.length <= LONGEST_KEYSTROKE ? update : null);
@@ -268,6 +270,12 @@ public final class YSession implements AutoCloseable {
         } else {
             deny(update, isAnswer && protocol == Protocol.HOCUSPOCUS, "this document is full");
         }
+    }
+
+    /* The browser keeps the update, and is asked for it when the document is loaded. */
+    private void putOff(byte[] update, boolean isAnswer) {
+        dueAcknowledgements += isAnswer || !isCounted(update) ? 0 : 1;
+        sender.askForEdits();
     }
 
     private boolean hasNothingNew(byte[] answer) {

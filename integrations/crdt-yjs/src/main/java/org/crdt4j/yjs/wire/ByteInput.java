@@ -121,6 +121,13 @@ public final class ByteInput {
         return copy;
     }
 
+    /** Returns a copy of all that is left. */
+    public byte[] rest() {
+        byte[] copy = Arrays.copyOfRange(bytes, at, end);
+        at = end;
+        return copy;
+    }
+
     /** Reads a text in UTF-8. */
     public String string() {
         int length = size();

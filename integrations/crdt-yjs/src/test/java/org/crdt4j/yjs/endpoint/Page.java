@@ -19,6 +19,9 @@ import org.crdt4j.yjs.wire.ByteOutput;
 /** A Hocuspocus provider with one document on a socket of its own. It reads only within {@link #until}. */
 final class Page implements SocketConnection {
 
+    /** A kind of message that the protocol does not use. */
+    static final int CUSTOM = 100;
+
     final YDocument document = new YDocument();
     final Map<Long, String> present = new TreeMap<>();
     final List<String> events = new ArrayList<>();
@@ -90,6 +93,14 @@ final class Page implements SocketConnection {
         session.receive(message(Messages.PRESENCE).part(states).toBytes());
     }
 
+    void sendStateless(String text) {
+        session.receive(message(Messages.STATELESS).string(text).toBytes());
+    }
+
+    void sendCustom(int kind, String text) {
+        session.receive(message(kind).string(text).toBytes());
+    }
+
     void type(String text) {
         document.text("notes").insert(document.text("notes").length(), text);
     }
@@ -143,6 +154,7 @@ final class Page implements SocketConnection {
             case Messages.STATUS -> unsynced -= in.octet();
             case Messages.STATELESS -> events.add(in.string());
             case Messages.CLOSE -> events.add("closed: " + in.string());
+            case CUSTOM -> events.add("custom: " + in.string());
             default -> events.add("asked for awareness");
         }
     }

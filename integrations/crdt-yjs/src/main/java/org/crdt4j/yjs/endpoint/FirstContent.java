@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.lang.System.Logger.Level;
+import java.util.Arrays;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.spaces.Seats;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.YDocument;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the application for the content of documents that nobody has written, and initialises their spaces with it. Thread-safe.
+ *
+ * <p>The room of such a document opens at once, but synchronises no browser and takes no edit until that is done. So a hook that blocks or
+ * fails keeps no thread of a socket, and closes no socket that other documents share.
+ */
+final class FirstContent {
+
+    private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final BiConsumer<? super String, ? super YDocument> hook;
+    private final Rooms rooms;
+    private final Executor threads;
+
+    FirstContent(BiConsumer<? super String, ? super YDocument> hook, Rooms rooms, Executor threads) {
+        this.hook = hook;
+        this.rooms = rooms;
+        this.threads = threads;
+    }
+
+    /** Returns whether nothing was ever inserted. */
+    static boolean isUnwritten(YDocument document) {
+        return Messages.clocksOf(document.stateVector()).isEmpty();
+    }
+
+    /** Begins to get the content of a document whose room is being opened, if it needs any. */
+    Request request(String name, Space space, Seats.Seat seat) {
+        Request request = new Request(name, space, seat);
+        request.resume();
+        return request;
+    }
+
+    /** The first content of one room. */
+    final class Request {
+
+        private final String name;
+        private final Space space;
+        private final Seats.Seat seat;
+        private final ReplicatedYDocument document;
+        private final AtomicBoolean isRunning = new AtomicBoolean();
+        private volatile boolean isDone;
+
+        /* Only the running attempt writes these. */
+        private volatile long pause;
+        private volatile long retryAt = rooms.nanoTime.getAsLong();
+
+        private Request(String name, Space space, Seats.Seat seat) {
+            this.name = name;
+            this.space = space;
+            this.seat = seat;
+            this.document = ReplicatedYDocument.of(seat.replica(), SpaceBackend.OBJECT);
+        }
+
+        /** Returns whether the document has its content, or gets none. */
+        boolean isDone() {
+            return isDone;
+        }
+
+        /** Notices content that another process has stored, or else begins an attempt if one is due. */
+        void resume() {
+            if (isDone) {
+                return;
+            }
+            if (document.generation() > 0 || !document.read(FirstContent::isUnwritten)) {
+                isDone = true;
+            } else if (isRunning.compareAndSet(false, true)) {
+                if (!isDone && rooms.nanoTime.getAsLong() - retryAt >= 0) {
+                    threads.execute(this::attempt);
+                } else {
+                    isRunning.set(false);
+                }
+            }
+        }
+
+        private void attempt() {
+            try {
+                byte[] content = askTheApplication();
+                if (!seat.isOver()) { // a late answer must not bring back a document that was deleted meanwhile
+                    if (content != null) {
+                        space.initialize(tx ->
+                                ReplicatedYDocument.of(tx, SpaceBackend.OBJECT).apply(content));
+                    }
+                    isDone = true;
+                }
+            } catch (Throwable failure) { // Kotlin code throws checked exceptions too
+                YSession.LOGGER.log(
+                        pause == 0 ? Level.WARNING : Level.DEBUG,
+                        "the first content of the document '" + name + "' is missing, and will be asked for again",
+                        failure);
+                pause = Math.max(FIRST_PAUSE_NANOS, Math.min(2 * pause, LONGEST_PAUSE_NANOS));
+                retryAt = rooms.nanoTime.getAsLong() + pause;
+            } finally {
+                isRunning.set(false);
+            }
+            Room room = rooms.find(name);
+            if (room != null && isDone) {
+                boolean unused = room.resume();
+            }
+        }
+
+        /* Returns null if the hook has written nothing. */
+        private byte @Nullable [] askTheApplication() {
+            YDocument draft = new YDocument();
+            if (rooms.isKeepingDeleted) {
+                draft.keepDeleted();
+            }
+            byte[] empty = draft.encode();
+            ApplicationCode.run(() -> hook.accept(name, draft));
+            byte[] content = draft.encode();
+            if (content.length > rooms.limits.documentBytes()) {
+                throw new LimitExceededException("the content has " + content.length
+                        + " bytes, but the limit for a document is " + rooms.limits.documentBytes());
+            }
+            return Arrays.equals(content, empty) ? null : content;
+        }
+    }
+}

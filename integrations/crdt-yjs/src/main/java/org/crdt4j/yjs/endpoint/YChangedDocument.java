@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.util.Set;
+import org.crdt4j.yjs.YDocument;
+
+/** A document that has changed and then been quiet, see {@link YEditors.Builder#onChanged}. Not thread-safe. */
+public final class YChangedDocument {
+
+    private final String name;
+    private final YDocument content;
+    private final boolean isDeleted;
+    private final Set<String> authors;
+
+    YChangedDocument(String name, YDocument content, Set<String> authors) {
+        this.name = name;
+        this.content = content;
+        this.isDeleted = FirstContent.isUnwritten(content);
+        this.authors = authors;
+    }
+
+    /** {@return the name that pages give to their provider} */
+    public String name() {
+        return name;
+    }
+
+    /** {@return a copy of the document as it is stored} Changing the copy has no effect. */
+    public YDocument content() {
+        return content;
+    }
+
+    /** {@return whether the document does not exist any more} A document whose users have deleted all its text still exists. */
+    public boolean isDeleted() {
+        return isDeleted;
+    }
+
+    /**
+     * {@return the users who have edited the document since the last call that returned, sorted} The first content, an import and the changes
+     * of Java code have no author.
+     */
+    public Set<String> authors() {
+        return authors;
+    }
+
+    @Override
+    public String toString() {
+        return "YChangedDocument[" + name + (isDeleted ? ", deleted]" : "]");
+    }
+}
