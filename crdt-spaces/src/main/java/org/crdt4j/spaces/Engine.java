@@ -57,6 +57,7 @@ final class Engine {
     final Archive archive;
     final RightsFetcher rights;
     final StrandedRights strandedRights;
+    final Threads threads;
 
     /** Null unless these spaces are a client. */
     final @Nullable Client client;
@@ -65,7 +66,6 @@ final class Engine {
 
     private final Store store;
     private final Leases leases;
-    private final Threads threads;
     private final Diagnostics diagnostics;
     private final Upkeep upkeep;
     private final @Nullable Device device;

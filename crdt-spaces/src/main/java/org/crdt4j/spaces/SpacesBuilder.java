@@ -157,7 +157,8 @@ public final class SpacesBuilder {
 
     /**
      * Sets how long this process keeps its identity without reaching the store, 30 seconds by default. After that, a process that starts may
-     * take it, and the unconfirmed changes here are {@linkplain #onLost lost}. Choose more than a failover of the database takes.
+     * take it, and the unconfirmed changes here are {@linkplain #onLost lost}. Choose more than a failover of the database takes. On an
+     * {@linkplain Store#isExclusive exclusive} store the lease does not end.
      */
     public SpacesBuilder lease(Duration time) {
         lease = positive(time, "lease");
@@ -166,7 +167,7 @@ public final class SpacesBuilder {
 
     /**
      * Sets how often the store is asked for changes of the loaded spaces, every second by default. This is the delay between processes where
-     * the store sends no notifications.
+     * the store sends no notifications. An {@linkplain Store#isExclusive exclusive} store is not asked.
      */
     public SpacesBuilder pollEvery(Duration interval) {
         poll = positive(interval, "pollEvery");
@@ -285,7 +286,7 @@ public final class SpacesBuilder {
                 server != null || Secrets.hasDeviceKey(given),
                 memory,
                 idle,
-                lease,
+                given.isExclusive() ? DECADE : lease,
                 poll,
                 patience,
                 onLost,

@@ -32,7 +32,7 @@ public final class Client {
     final Presences presences = new Presences(this);
     final Shelf shelf = new Shelf(this);
     final Unsent unsent = new Unsent(this);
-    final OtherPrograms otherPrograms = new OtherPrograms(this);
+    final OtherPrograms otherPrograms;
     final Overview overview;
     final MySpaces mySpaces;
     private final ClientNetwork network;
@@ -60,6 +60,7 @@ public final class Client {
         this.network = network;
         this.queue = queue;
         this.callbacks = callbacks;
+        otherPrograms = new OtherPrograms(this, spaces.deviceStore());
         overview = new Overview(callbacks);
         mySpaces = new MySpaces(this);
         connection = new Connection(this, network, tokens);

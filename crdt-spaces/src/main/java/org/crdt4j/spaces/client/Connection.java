@@ -244,7 +244,7 @@ final class Connection {
                 fail(Reasons.ofServer(bye.reason()));
             } else if (frame instanceof Frame.Welcome welcome && !isWelcome) {
                 client.device.setTime(welcome.millis(), network.clock().millis() - greetedAt);
-                maxMessageBytes = welcome.maxMessageBytes();
+                maxMessageBytes = Math.min(welcome.maxMessageBytes(), network.maxMessageBytes());
                 isWelcome = true;
             } else if (!isWelcome) {
                 fail(new SyncReason(SyncReason.Kind.OTHER, "the server does not speak the protocol of spaces"));

@@ -18,11 +18,13 @@ public final class OtherPrograms {
 
     private final Client client;
     private final AtomicBoolean isCheckPosted = new AtomicBoolean();
+    private final boolean isExclusive;
     private boolean isShared;
     private long position;
 
-    OtherPrograms(Client client) {
+    OtherPrograms(Client client, Store store) {
         this.client = client;
+        isExclusive = store.isExclusive();
     }
 
     /** Takes the news that a read of the store has taken a loaded space from one version to another. */
@@ -72,7 +74,7 @@ public final class OtherPrograms {
     void check() {
         Store store = client.spaces.deviceStore();
         /* Reading the feed writes to the store. A store that two programs never had open at once has only one identity. */
-        isShared = isShared || store.identities().size() > 1;
+        isShared = isShared || (!isExclusive && store.identities().size() > 1);
         if (!isShared) {
             return;
         }

@@ -397,6 +397,11 @@ public final class LoadedSpace extends Cached {
         return head.tag() == tag && head.position() >= committedUpTo && hintsRead == hints.get();
     }
 
+    /** Whether it has to be read again even if the store has no further commit. */
+    synchronized boolean lacksKnownCommits() {
+        return isStale() || isBehind || !isAt(head.tag());
+    }
+
     /**
      * Applies what the log has beyond the head, unless it has events of this copy's identity that another may have made.
      *

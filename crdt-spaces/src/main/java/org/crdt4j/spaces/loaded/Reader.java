@@ -20,12 +20,14 @@ public final class Reader {
     private static final int NAMES_OF_A_QUERY = 1_000;
 
     private final Store store;
+    private final boolean isExclusive;
     private final Cache<String, LoadedSpace> cache;
     private final Writer writer;
     private final Jobs jobs;
 
     Reader(Store store, Cache<String, LoadedSpace> cache, Writer writer, Executor readers, Diagnostics diagnostics) {
         this.store = store;
+        isExclusive = store.isExclusive();
         this.cache = cache;
         this.writer = writer;
         jobs = new Jobs(
@@ -52,9 +54,13 @@ public final class Reader {
         }
     }
 
-    /** Compares the heads of all loaded spaces, since hints may get lost. */
+    /** Compares the heads of all loaded spaces, since hints may get lost. An exclusive store loses none, so only reads that have failed are repeated. */
     public void poll() {
         List<LoadedSpace> all = cache.values();
+        if (isExclusive) {
+            all.stream().filter(LoadedSpace::lacksKnownCommits).forEach(each -> request(each.name()));
+            return;
+        }
         for (int from = 0; from < all.size(); from += NAMES_OF_A_QUERY) {
             Map<String, LoadedSpace> part = new HashMap<>();
             all.subList(from, Math.min(all.size(), from + NAMES_OF_A_QUERY))

@@ -175,6 +175,7 @@ public final class Writer implements Runnable {
             diagnostics.commitFailed(failure);
             taken.forEach(this::request);
             spacesAtOnce = 1;
+            renewAt = System.nanoTime(); // only a commit ends the failure, also if the changes are dropped meanwhile
             return false;
         }
     }

@@ -36,6 +36,11 @@ public interface ClientNetwork {
      */
     CompletableFuture<SocketConnection> connect(String token, SocketSession session);
 
+    /** {@return the size of the largest message that a connection can send} The client keeps to it even if the server takes larger ones. */
+    default int maxMessageBytes() {
+        return Integer.MAX_VALUE;
+    }
+
     /** {@return the clock of the device} It may be wrong. */
     default InstantSource clock() {
         return InstantSource.system();

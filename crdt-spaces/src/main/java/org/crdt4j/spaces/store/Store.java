@@ -51,6 +51,14 @@ public interface Store extends AutoCloseable {
     }
 
     /**
+     * Returns whether this object is the only way to its data while it is open, and tells its listeners of every commit. Spaces then neither poll
+     * it nor renew their lease, so idle ones make no calls. The answer never changes; by default it is false.
+     */
+    default boolean isExclusive() {
+        return false;
+    }
+
+    /**
      * Takes an identity from the pool: one that was released or has expired, or else a new, random one. Take the lease before reading a
      * space: only then does the read have all events of the identity.
      *
