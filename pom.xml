@@ -30,6 +30,7 @@
     <module>crdt-core</module>
     <module>crdt-net</module>
     <module>crdt-spaces</module>
+    <module>integrations/crdt-android</module>
     <module>integrations/crdt-jdbc</module>
     <module>integrations/crdt-kafka</module>
     <module>integrations/crdt-yjs</module>
@@ -168,6 +169,11 @@
       <dependency>
         <groupId>org.crdt4j</groupId>
         <artifactId>crdt-spaces</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-android</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

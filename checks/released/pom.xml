@@ -63,6 +63,18 @@
     </dependency>
     <dependency>
       <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-android</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <!-- Its class files are read, not run. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.crdt4j</groupId>
       <artifactId>crdt-kafka</artifactId>
       <scope>test</scope>
       <exclusions>

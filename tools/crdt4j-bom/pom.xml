@@ -33,6 +33,11 @@
       </dependency>
       <dependency>
         <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-android</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
         <artifactId>crdt-jdbc</artifactId>
         <version>${project.version}</version>
       </dependency>

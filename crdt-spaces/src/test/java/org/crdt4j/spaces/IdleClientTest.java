@@ -55,7 +55,8 @@ final class IdleClientTest {
         assertEquals(List.of(), calls);
         assertTrue(spaces.stats().isStoring());
 
-        done(server.space("list").confirm(() -> server.space("list").counter("n").increment()));
+        done(server.space("list")
+                .confirm(() -> server.space("list").counter("n").increment()));
         until(() -> list.counter("n").value() == 2);
         done(list.sync().confirm(() -> list.counter("n").increment()));
         assertEquals(3, server.space("list").counter("n").value());
@@ -104,7 +105,8 @@ final class IdleClientTest {
 
     /* Returns a space that is loaded and synchronised, when the client has nothing more to do. */
     private Space open(boolean isExclusive, Duration lease) {
-        done(server.space("list").confirm(() -> server.space("list").counter("n").increment()));
+        done(server.space("list")
+                .confirm(() -> server.space("list").counter("n").increment()));
         spaces = Spaces.builder("phone")
                 .store(watched(Store.class, file, isExclusive))
                 .server(cable, () -> "ann")
@@ -155,22 +157,23 @@ final class IdleClientTest {
     }
 
     private <T> T watched(Class<T> type, Object real, boolean isExclusive) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
-            String name = method.getName();
-            if (name.equals("isExclusive")) {
-                return isExclusive;
-            } else if (!name.equals("identity")) {
-                calls.add(name);
-            }
-            if (name.equals(failing)) {
-                throw new StoreException("the disk fails", null);
-            }
-            try {
-                Object result = method.invoke(real, values);
-                return result instanceof Store.Lease ? watched(Store.Lease.class, result, isExclusive) : result;
-            } catch (InvocationTargetException failure) {
-                throw failure.getCause();
-            }
-        }));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
+                    String name = method.getName();
+                    if (name.equals("isExclusive")) {
+                        return isExclusive;
+                    } else if (!name.equals("identity")) {
+                        calls.add(name);
+                    }
+                    if (name.equals(failing)) {
+                        throw new StoreException("the disk fails", null);
+                    }
+                    try {
+                        Object result = method.invoke(real, values);
+                        return result instanceof Store.Lease ? watched(Store.Lease.class, result, isExclusive) : result;
+                    } catch (InvocationTargetException failure) {
+                        throw failure.getCause();
+                    }
+                }));
     }
 }

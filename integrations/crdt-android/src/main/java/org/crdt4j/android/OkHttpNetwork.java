@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.android;
+
+import java.net.URI;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.WebSocket;
+import org.crdt4j.spaces.socket.ClientNetwork;
+import org.crdt4j.spaces.socket.SocketConnection;
+import org.crdt4j.spaces.socket.SocketSession;
+
+/** Connects a client to its server by OkHttp; see {@link org.crdt4j.spaces.SpacesBuilder#server}. Thread-safe. */
+public final class OkHttpNetwork implements ClientNetwork {
+
+    /* An HTTP client has threads and a pool of connections, so all share one. */
+    private static final class Shared {
+        static final OkHttpClient HTTP = new OkHttpClient();
+    }
+
+    private final HttpUrl server;
+    private final OkHttpClient http;
+
+    private OkHttpNetwork(HttpUrl server, OkHttpClient http) {
+        this.server = server;
+        /* The first message has the token, so a redirect would give it to another host. */
+        this.http = http.newBuilder().followRedirects(false).build();
+    }
+
+    /**
+     * Returns a network with the default settings of OkHttp. The first call reads the certificates of the system, so make it off the main thread.
+     *
+     * @param server an address such as {@code wss://example.com/spaces}
+     * @throws IllegalArgumentException unless it begins with {@code ws://} or {@code wss://} and has a host
+     */
+    public static OkHttpNetwork to(URI server) {
+        return new OkHttpNetwork(urlOf(server), Shared.HTTP);
+    }
+
+    /** Like {@link #to(URI)}, with an HTTP client that has your certificates, proxy or interceptors. Redirects are never followed. */
+    public static OkHttpNetwork to(URI server, OkHttpClient http) {
+        return new OkHttpNetwork(urlOf(server), Objects.requireNonNull(http, "http"));
+    }
+
+    private static HttpUrl urlOf(URI server) {
+        String scheme = String.valueOf(Objects.requireNonNull(server, "server").getScheme())
+                .toLowerCase(Locale.ROOT);
+        boolean isWebSocket = scheme.equals("ws") || scheme.equals("wss");
+        HttpUrl url = isWebSocket && server.getHost() != null && server.getFragment() == null
+                ? HttpUrl.parse("http" + server.toString().substring("ws".length()))
+                : null;
+        if (url == null) {
+            throw new IllegalArgumentException("the address of a server looks like wss://example.com/spaces");
+        }
+        return url;
+    }
+
+    @Override
+    public CompletableFuture<SocketConnection> connect(String token, SocketSession session) {
+        Request.Builder request = new Request.Builder().url(server);
+        if (!token.isEmpty() && token.chars().allMatch(each -> each > ' ' && each <= '~')) {
+            request.header("Authorization", "Bearer " + token);
+        }
+        Incoming incoming = new Incoming(session, this);
+        WebSocket unused = http.newWebSocket(request.build(), incoming);
+        return incoming.opened;
+    }
+
+    @Override
+    public int maxMessageBytes() {
+        return Outgoing.MAX_QUEUED_BYTES;
+    }
+}
