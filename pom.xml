@@ -33,6 +33,7 @@
     <module>integrations/crdt-android</module>
     <module>integrations/crdt-jdbc</module>
     <module>integrations/crdt-kafka</module>
+    <module>integrations/crdt-kotlin</module>
     <module>integrations/crdt-yjs</module>
     <module>integrations/crdt-server</module>
     <module>integrations/crdt4j-spring-boot-starter</module>
@@ -91,6 +92,8 @@
     <postgresql.version>42.7.13</postgresql.version>
     <sqlite.version>3.53.4.0</sqlite.version>
     <hikari.version>7.0.2</hikari.version>
+    <kotlin.version>2.2.21</kotlin.version>
+    <coroutines.version>1.11.0</coroutines.version>
     <kryo.version>5.6.2</kryo.version>
     <micrometer.version>1.17.2</micrometer.version>
     <jackson.version>2.22.4</jackson.version>
@@ -114,6 +117,7 @@
 
     <build-helper-maven-plugin.version>3.6.2</build-helper-maven-plugin.version>
     <central-publishing-maven-plugin.version>0.12.0</central-publishing-maven-plugin.version>
+    <dokka-maven-plugin.version>2.1.0</dokka-maven-plugin.version>
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <!-- The newest one that runs on Maven 3.8. -->
     <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
@@ -210,6 +214,27 @@
         <groupId>org.crdt4j</groupId>
         <artifactId>crdt-server</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-kotlin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib</artifactId>
+        <version>${kotlin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.kotlinx</groupId>
+        <artifactId>kotlinx-coroutines-core-jvm</artifactId>
+        <version>${coroutines.version}</version>
+      </dependency>
+      <!-- The two libraries above ask for different versions. -->
+      <dependency>
+        <groupId>org.jetbrains</groupId>
+        <artifactId>annotations</artifactId>
+        <version>23.0.0</version>
       </dependency>
       <dependency>
         <groupId>org.crdt4j</groupId>
@@ -697,7 +722,6 @@
                 <excludeArtifact>crdt4j-released</excludeArtifact>
                 <excludeArtifact>crdt4j-spring-boot-3</excludeArtifact>
                 <excludeArtifact>crdt4j-stress</excludeArtifact>
-                <excludeArtifact>crdt4j-kotlin</excludeArtifact>
               </excludeArtifacts>
             </configuration>
           </plugin>
@@ -720,9 +744,6 @@
     <profile>
       <!-- What the CI checks: the slow tests too, all random cases, Error Prone and NullAway. -->
       <id>full</id>
-      <modules>
-        <module>checks/kotlin</module>
-      </modules>
       <properties>
         <crdt4j.scale>1</crdt4j.scale>
         <tests.excluded>browser | thorough</tests.excluded>

@@ -33,6 +33,11 @@
     </dependency>
     <dependency>
       <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-kotlin</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.crdt4j</groupId>
       <artifactId>crdt-net</artifactId>
       <scope>test</scope>
     </dependency>

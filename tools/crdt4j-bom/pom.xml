@@ -71,6 +71,11 @@
         <artifactId>crdt-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-kotlin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -131,7 +131,8 @@ public final class Policy<R extends Record> {
     }
 
     /** Like {@link #of}, for a record or a Kotlin data class. */
-    static Policy<?> ofAny(Class<?> type) {
+    @InternalApi
+    public static Policy<?> ofAny(Class<?> type) {
         return ANNOTATED.get(type);
     }
 
@@ -338,7 +339,7 @@ public final class Policy<R extends Record> {
         List<@Nullable Object> content = Arrays.asList(values);
         Refused refused = Refused.ifAny(Arrays.asList(arguments), content);
         try {
-            return refused != null ? refused : description.construct(arguments, pending);
+            return refused != null ? refused : description.construct(Arrays.asList(arguments), pending);
         } catch (InvocationTargetException thrown) {
             Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
             return new Refused(content, new IllegalStateException(whyRefused(documents, usesLatestNames), cause));

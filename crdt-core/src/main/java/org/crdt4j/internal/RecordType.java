@@ -3,6 +3,7 @@ package org.crdt4j.internal;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -109,7 +110,8 @@ public final class RecordType {
     }
 
     /** Like {@link #construct(Object[])}, but the components at some positions get {@linkplain RecordPart#hasDefault their defaults}. */
-    public Object construct(@Nullable Object[] values, BitSet defaults) throws InvocationTargetException {
+    public Object construct(List<?> components, BitSet defaults) throws InvocationTargetException {
+        @Nullable Object[] values = components.toArray();
         if (withDefaults == null || defaults.isEmpty()) {
             return construct(values);
         }
@@ -131,10 +133,8 @@ public final class RecordType {
     public @Nullable Object defaultOf(RecordPart part, Object instance) throws InvocationTargetException {
         BitSet position = new BitSet();
         position.set(parts.indexOf(part));
-        @Nullable Object[] values = new @Nullable Object[parts.size()];
-        for (int index = 0; index < values.length; index++) {
-            values[index] = parts.get(index).valueIn(instance);
-        }
+        List<@Nullable Object> values = new ArrayList<>();
+        parts.forEach(each -> values.add(each.valueIn(instance)));
         return part.valueIn(construct(values, position));
     }
 

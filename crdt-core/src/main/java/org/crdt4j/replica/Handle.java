@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.write.Admission;
@@ -64,9 +65,10 @@ public abstract sealed class Handle<V, C>
         return object.onChange(value -> first.accept((V) value), listener);
     }
 
-    /* each subclass determines the type of its value */
-    @SuppressWarnings("unchecked")
-    final V current() {
+    /** Returns the current value, which is immutable. */
+    @InternalApi
+    @SuppressWarnings("unchecked") // each subclass determines the type of its value
+    public final V current() {
         return (V) object.ask(Crdt::value);
     }
 

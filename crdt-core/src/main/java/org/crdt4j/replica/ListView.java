@@ -11,7 +11,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** A read-only live view of a list. Iterators, sublists and streams work on a snapshot. */
-final class ListView<E> extends AbstractList<E> {
+final class ListView<E> extends AbstractList<E> implements LiveView {
 
     private final IntFunction<E> items;
     private final IntSupplier size;
@@ -21,6 +21,11 @@ final class ListView<E> extends AbstractList<E> {
         this.items = items;
         this.size = size;
         this.snapshot = snapshot;
+    }
+
+    @Override
+    public List<E> snapshot() {
+        return snapshot.get();
     }
 
     @Override

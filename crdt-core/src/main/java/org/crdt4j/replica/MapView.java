@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only live view of a map. Its key set, values and entry set are snapshots, so an iteration sees one consistent state. */
-final class MapView<K, V> extends AbstractMap<K, V> {
+final class MapView<K, V> extends AbstractMap<K, V> implements LiveView {
 
     private final Function<Object, Optional<V>> values;
     private final Predicate<Object> contains;
@@ -34,6 +34,11 @@ final class MapView<K, V> extends AbstractMap<K, V> {
         this.contains = contains;
         this.size = size;
         this.snapshot = snapshot;
+    }
+
+    @Override
+    public Map<K, V> snapshot() {
+        return snapshot.get();
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only live view of a set. Iterators and streams see the set as it was when they were created. */
-final class SetView<E> extends AbstractSet<E> {
+final class SetView<E> extends AbstractSet<E> implements LiveView {
 
     private final Predicate<Object> contains;
     private final IntSupplier size;
@@ -21,6 +21,11 @@ final class SetView<E> extends AbstractSet<E> {
         this.contains = contains;
         this.size = size;
         this.snapshot = snapshot;
+    }
+
+    @Override
+    public Set<E> snapshot() {
+        return snapshot.get();
     }
 
     @Override

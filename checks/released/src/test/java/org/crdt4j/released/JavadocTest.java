@@ -48,6 +48,9 @@ final class JavadocTest {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             for (PublishedModule module : PublishedModule.all()) {
+                if (module.isKotlin()) {
+                    continue; // its own tests check its comments
+                }
                 var sources = files.getJavaFileObjectsFromPaths(module.exportedSources());
                 JavacTask task = (JavacTask) compiler.getTask(null, files, null, List.of("-proc:none"), null, sources);
                 DocTrees docs = DocTrees.instance(task);

@@ -24,7 +24,8 @@ record PublishedModule(String name, Path sources) {
         List<PublishedModule> modules = new ArrayList<>();
         for (String directory : find("<module>(.+?)<", project)) {
             Path home = PROJECT.resolve(directory);
-            Path sources = home.resolve("src/main/java");
+            Path sources = home.resolve(
+                    Files.isDirectory(home.resolve("src/main/kotlin")) ? "src/main/kotlin" : "src/main/java");
             if (Files.isDirectory(sources)) {
                 String name = find("(?s)</parent>.*?<artifactId>(.+?)<", Files.readString(home.resolve("pom.xml")))
                         .get(0);
@@ -47,6 +48,11 @@ record PublishedModule(String name, Path sources) {
     /** Returns today's API, see {@link ApiJar}. */
     byte[] api() throws IOException, URISyntaxException {
         return ApiJar.of(classes(), exportedPackages());
+    }
+
+    /** Returns whether the module is written in Kotlin. Its files have only functions, so each becomes a class whose name ends in Kt. */
+    boolean isKotlin() {
+        return sources.endsWith("kotlin");
     }
 
     /** Returns the source files of the exported packages. */
@@ -74,7 +80,7 @@ record PublishedModule(String name, Path sources) {
 
     private List<Path> types() throws IOException {
         try (Stream<Path> files = Files.walk(sources)) {
-            return files.filter(file -> file.getFileName().toString().matches("\\w+\\.java"))
+            return files.filter(file -> file.getFileName().toString().matches("\\w+\\.(java|kt)"))
                     .map(sources::relativize)
                     .toList();
         }
@@ -84,8 +90,11 @@ record PublishedModule(String name, Path sources) {
     private Path classes() throws IOException, URISyntaxException {
         Path type = types().get(0);
         URL file = getClass()
-                .getResource(
-                        "/" + type.toString().replace(File.separatorChar, '/').replace(".java", ".class"));
+                .getResource("/"
+                        + type.toString()
+                                .replace(File.separatorChar, '/')
+                                .replace(".java", ".class")
+                                .replace(".kt", "Kt.class"));
         if (file == null) {
             throw new AssertionError(name + " is published, so make it a dependency in checks/released/pom.xml");
         }

@@ -14,12 +14,12 @@ import org.crdt4j.replica.ReplicaObjects;
 final class DocumentsRule<U> implements UploadRule<U> {
 
     private final String prefix;
-    private final Class<? extends Record> type;
+    private final Class<?> type;
 
-    DocumentsRule(String prefix, Class<? extends Record> type) {
+    DocumentsRule(String prefix, Class<?> type) {
         this.prefix = Objects.requireNonNull(prefix, "prefix");
         this.type = type;
-        Policy<?> unused = Policy.of(type); // a record that cannot be used fails when the server starts
+        Policy<?> unused = Policy.ofAny(type); // a record that cannot be used fails when the server starts
     }
 
     @Override
@@ -45,15 +45,16 @@ final class DocumentsRule<U> implements UploadRule<U> {
     }
 
     /** Returns the components under whose names an upload has created fields of other kinds. Reading the record would ignore these. */
-    static Stream<String> newMisfits(Upload upload, String name, Class<? extends Record> type) {
-        Function<Document, Set<String>> misfits = Policy.of(type)::misfitsIn;
+    static Stream<String> newMisfits(Upload upload, String name, Class<?> type) {
+        Function<Document, Set<String>> misfits = Policy.ofAny(type)::misfitsIn;
         return upload.after().document(name).read(misfits).stream()
                 .filter(path -> !upload.before().document(name).read(misfits).contains(path));
     }
 
     private Optional<String> faultOf(ReplicaObjects objects, String name) {
         try {
-            Optional<?> unused = objects.document(name).find(type);
+            Optional<?> unused = objects.document(name)
+                    .read(document -> document.isVacant() ? Optional.empty() : Optional.of(document.readAny(type)));
             return Optional.empty();
         } catch (RuntimeException unreadable) { // the constructor of the record may throw anything
             Throwable cause = Objects.requireNonNullElse(unreadable.getCause(), unreadable);

@@ -21,17 +21,18 @@ import org.jspecify.annotations.Nullable;
 final class ReadOnlyRule<U> implements UploadRule<U> {
 
     private final String prefix;
-    private final Class<? extends Record> type;
+    private final Class<?> type;
     private final Map<String, Function<Document, @Nullable Object>> readers = new LinkedHashMap<>();
 
-    ReadOnlyRule(String prefix, Class<? extends Record> type, List<String> components) {
+    ReadOnlyRule(String prefix, Class<?> type, List<String> components) {
         this.prefix = Objects.requireNonNull(prefix, "prefix");
         this.type = type;
         if (components.isEmpty()) {
             throw new IllegalArgumentException(
                     "name the components of " + type.getSimpleName() + " that are read-only");
         }
-        components.forEach(component -> readers.put(component, Policy.of(type).readerOf(component)));
+        components.forEach(
+                component -> readers.put(component, Policy.ofAny(type).readerOf(component)));
     }
 
     @Override

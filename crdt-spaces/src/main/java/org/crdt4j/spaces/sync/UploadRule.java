@@ -33,9 +33,10 @@ public interface UploadRule<U> {
      * refuses the change with its message. Deleting a document and writing fields that the record does not have are accepted. A check takes time
      * for the whole of each changed document.
      *
+     * @param type a record or a Kotlin data class
      * @throws IllegalArgumentException if the record cannot be used for documents
      */
-    static <U> UploadRule<U> documents(String prefix, Class<? extends Record> type) {
+    static <U> UploadRule<U> documents(String prefix, Class<?> type) {
         return new DocumentsRule<>(prefix, type);
     }
 
@@ -46,7 +47,7 @@ public interface UploadRule<U> {
      * @param components names of components of the record, with dots for those of nested records: {@code "price"}, {@code "customer.discount"}
      * @throws IllegalArgumentException if there are none, or the record lacks one
      */
-    static <U> UploadRule<U> readOnly(String prefix, Class<? extends Record> type, String... components) {
+    static <U> UploadRule<U> readOnly(String prefix, Class<?> type, String... components) {
         return new ReadOnlyRule<>(prefix, type, List.of(components));
     }
 }

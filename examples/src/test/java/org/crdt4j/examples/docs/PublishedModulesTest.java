@@ -33,7 +33,9 @@ final class PublishedModulesTest {
             String artifact = all("</parent>\\s*<artifactId>([^<]+)<", pom).get(0);
             if (!kept.contains(artifact) && !module.equals(BOM)) {
                 published.add(artifact);
+                boolean isKotlin = Files.isDirectory(REPOSITORY.resolve(module).resolve("src/main/kotlin"));
                 PLUGINS.stream()
+                        .map(plugin -> isKotlin ? plugin.replace("maven-javadoc", "dokka-maven") : plugin)
                         .filter(plugin -> !pom.contains("<artifactId>" + plugin + "</artifactId>"))
                         .forEach(plugin -> complaints.add(module + " lacks the " + plugin));
             }

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kotlin
+
+import kotlin.reflect.KClass
+import org.crdt4j.document.Document
+import org.crdt4j.replica.ReplicatedDocument
+
+/**
+ * Returns the document as a data class or a record, with the defaults for absent fields.
+ *
+ * @throws IllegalArgumentException if the class cannot be used as a document
+ * @throws IllegalStateException if a field is absent whose parameter is not nullable and has no default, or if the constructor refuses the
+ *   values
+ */
+public fun <T : Any> ReplicatedDocument.read(type: KClass<T>): T = read<T> { document: Document -> document.read(type) }
+
+/** Returns the document as a [T]; see the function that takes a class. */
+public inline fun <reified T : Any> ReplicatedDocument.read(): T = read(T::class)
+
+/** Like [read], but returns null if the document does not [exist][ReplicatedDocument.exists]. */
+public fun <T : Any> ReplicatedDocument.find(type: KClass<T>): T? =
+    read<List<T>> { document: Document -> if (document.isVacant) emptyList() else listOf(document.read(type)) }.firstOrNull()
+
+/** Returns the document as a [T], or null if it does not [exist][ReplicatedDocument.exists]. */
+public inline fun <reified T : Any> ReplicatedDocument.find(): T? = find(T::class)
+
+/**
+ * Writes an instance of a data class to the document, field by field. This overwrites changes that arrived since it was read; [update]
+ * does not.
+ *
+ * @throws IllegalArgumentException if the class cannot be used as a document, or if the codec does not know the class of a value; nothing
+ *   is written
+ */
+public fun ReplicatedDocument.write(value: Any): Unit = writeAny(value)
+
+/**
+ * Writes the changes that were made to an instance of a data class since it was read. Other changes that arrived in the meantime stay.
+ *
+ * @throws IllegalArgumentException as the other `write` does, and if the two have different classes
+ */
+public fun <T : Any> ReplicatedDocument.write(before: T, after: T): Unit = writeAny(before, after)
+
+/**
+ * Reads the document as a data class or a record, and writes the changes of it as one event.
+ *
+ * @param change returns the new instance for the current one; it may only read the replica
+ */
+public fun <T : Any> ReplicatedDocument.update(type: KClass<T>, change: (T) -> T): Unit = updateAny(type.java, change)
+
+/** Reads the document as a [T], and writes the changes of it as one event; see the function that takes a class. */
+public inline fun <reified T : Any> ReplicatedDocument.update(noinline change: (T) -> T): Unit = update(T::class, change)
+
+/** Returns a document that is a value of a map, or is not part of a replica, as a data class or a record. */
+public fun <T : Any> Document.read(type: KClass<T>): T = readAny(type.java)
+
+/** Returns the document as a [T]; see the function that takes a class. */
+public inline fun <reified T : Any> Document.read(): T = read(T::class)
+
+/** Writes an instance of a data class to a document that is a value of a map, or is not part of a replica. */
+public fun Document.write(value: Any): Unit = differencesTo(value).accept(this)
+
+/** Writes the differences between an instance of a data class as it was read and a changed one. */
+public fun <T : Any> Document.write(before: T, after: T) {
+    writeAny(before, after)
+}

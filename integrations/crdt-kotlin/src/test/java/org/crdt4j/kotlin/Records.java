@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kotlin;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeById;
+import org.crdt4j.document.MergeByKey;
+import org.crdt4j.document.OrElse;
+
+/** The Java records that have the same components as the data classes of the tests. */
+public final class Records {
+
+    private Records() {}
+
+    public record Point(String to, String from, int stops, String note, List<Long> times) {}
+
+    public record Address(String city, int floor) {}
+
+    public record Step(String id, String title, boolean done) {}
+
+    public record Job(
+            String title,
+            @OrElse("3") int priority,
+            @MergeAs(Kind.COUNTER) long visits,
+            @MergeAs(Kind.TEXT) String notes,
+            Set<Thread.State> states,
+            @MergeById("id") List<Step> steps,
+            @MergeByKey Map<String, Address> sites,
+            Address office,
+            Optional<Address> home,
+            String owner,
+            Integer limit,
+            Optional<List<String>> aliases) {}
+
+    public record Settings(String theme, int volume, String motto) {}
+}

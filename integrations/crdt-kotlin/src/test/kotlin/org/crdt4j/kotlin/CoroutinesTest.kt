@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kotlin
+
+import java.util.Optional
+import java.util.function.Function
+import kotlin.time.Duration
+import kotlin.time.Duration.Companion.minutes
+import kotlinx.coroutines.CoroutineStart
+import kotlinx.coroutines.async
+import kotlinx.coroutines.cancelAndJoin
+import kotlinx.coroutines.flow.distinctUntilChanged
+import kotlinx.coroutines.flow.first
+import kotlinx.coroutines.flow.produceIn
+import kotlinx.coroutines.launch
+import org.crdt4j.codec.Codec
+import org.crdt4j.spaces.SpaceEndpoint
+import org.crdt4j.spaces.Spaces
+import org.crdt4j.spaces.store.MemoryStore
+import org.crdt4j.spaces.sync.Access
+import org.crdt4j.spaces.sync.SyncException
+import org.crdt4j.spaces.sync.SyncStatus
+import org.crdt4j.spaces.sync.UploadRule
+import org.crdt4j.testkit.spaces.TestServer
+import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertFalse
+import org.junit.jupiter.api.Assertions.assertNotSame
+import org.junit.jupiter.api.Assertions.assertNull
+import org.junit.jupiter.api.Assertions.assertTrue
+import org.junit.jupiter.api.Tag
+import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.assertThrows
+
+/** Flows and suspending functions, at replicas and between clients and a server. */
+@Tag("slow")
+class CoroutinesTest {
+    @Test
+    fun snapshotsDoNotChange() = patiently {
+        val tags = replica().set<String>("tags")
+        val snapshots = tags.snapshots().produceIn(this)
+        val first = snapshots.receive()
+        tags.add("new")
+
+        assertEquals(setOf("new"), snapshots.receive())
+        assertEquals(emptySet<String>(), first)
+        snapshots.cancel()
+    }
+
+    @Test
+    fun aLiveViewIsEmittedAsASnapshot() = patiently {
+        val replica = replica()
+        val lists = replica.watch("items") { list<String>("items").elements() }.distinctUntilChanged().produceIn(this)
+        val first = lists.receive()
+        replica.list<String>("items").add("milk")
+
+        assertEquals(listOf("milk"), lists.receive())
+        assertEquals(emptyList<String>(), first)
+        lists.cancel()
+    }
+
+    @Test
+    fun aDocumentIsNullWhileItDoesNotExist() = patiently {
+        val document = replica().document("job")
+        val jobs = document.watch<Job>().produceIn(this)
+        assertNull(jobs.receive())
+        document.write(JOB)
+        assertEquals(JOB, jobs.receive())
+        document.delete()
+        assertNull(jobs.receive())
+        jobs.cancel()
+    }
+
+    @Test
+    fun theLastOfManyChangesArrives() = patiently {
+        val counter = replica().counter("clicks")
+        val last = async(start = CoroutineStart.UNDISPATCHED) { counter.snapshots().first { it == 1_000L } }
+        repeat(1_000) { counter.increment() }
+
+        assertEquals(1_000L, last.await())
+    }
+
+    @Test
+    fun aTokenIsAwaited() = patiently {
+        val dublin = replica(1)
+        val madrid = replica(2)
+        dublin.counter("orders").increment()
+        val token = dublin.readToken()
+        assertFalse(madrid.await(token, Duration.ZERO))
+
+        val arrived = async(start = CoroutineStart.UNDISPATCHED) { madrid.await(token, Duration.INFINITE) }
+        dublin.sendTo(madrid)
+        assertTrue(arrived.await())
+    }
+
+    @Test
+    fun aKotlinClientWorksWithAJavaServer() = patiently {
+        val java = TestServer.builder().spaces { it.codec(Codec.builder().register(Records.Settings::class.java, 100).build()) }
+        java.endpoint(endpointWith(UploadRule.documents("job", Records.Job::class.java))).start().use { server ->
+            val codec = Codec.builder().register<Settings>(100).build()
+            val client = server.offlineClient("ann", ::MemoryStore) { it.codec(codec) }
+            val space = client.spaces().load("work")
+            space.edit {
+                document("job").write(JOB)
+                register<Settings>("settings").assign(Settings())
+            }
+            space.statuses().first { it.state() == SyncStatus.State.OFFLINE && it.hasUnsent() }
+            client.goOnline()
+            client.spaces().sendAll(Duration.INFINITE)
+
+            val atServer = server.spaces().load("work")
+            assertEquals(JAVA_JOB, atServer.document("job").read(Records.Job::class.java))
+            assertEquals(Records.Settings("light", 5, "hello"), atServer.register<Any>("settings").value().get())
+
+            val token = atServer.edit {
+                register<Any>("settings").assign(Records.Settings("dark", 0, null))
+                readToken()
+            }
+            assertTrue(atServer.await(token, Duration.INFINITE))
+            space.register<Settings>("settings").snapshots().first { it == Optional.of(Settings("dark", 0, null)) }
+            space.awaitSynced()
+            space.reports().first { it.status().state() == SyncStatus.State.STORED }
+            client.spaces().reports().first { it.status().state() == SyncStatus.State.STORED }
+        }
+    }
+
+    @Test
+    fun aRuleTakesADataClass_andItsRefusalIsThrown() = patiently {
+        TestServer.builder().endpoint(endpointWith(UploadRule.readOnly("settings", Settings::class.java, "volume"))).start().use { server ->
+            val space = server.client("ann").spaces().load("home")
+            space.editAndSync { document("settings").write(Settings(theme = "dark")) }
+            assertEquals(Settings(theme = "dark"), server.space("home").document("settings").read<Settings>())
+
+            assertThrows<SyncException> { space.editAndSync { document("settings").update<Settings> { it.copy(volume = 0) } } }
+        }
+    }
+
+    @Test
+    fun changesRunOffTheCallingThread_andStayIfTheWaitIsCancelled() = patiently {
+        TestServer.start().use { server ->
+            val client = server.offlineClient("ann", ::MemoryStore) { it }
+            val space = client.spaces().load("home")
+            assertNotSame(Thread.currentThread(), space.edit { Thread.currentThread() })
+            assertThrows<ArithmeticException> { space.edit { Math.addExact(Int.MAX_VALUE, 1) } }
+
+            val waiting = launch { space.editAndSync { counter("orders").increment() } }
+            space.watch { counter("orders").value() }.first { it == 1L }
+            waiting.cancelAndJoin()
+            client.goOnline()
+            client.spaces().sendAll(2.minutes)
+
+            assertEquals(1, server.space("home").counter("orders").value())
+        }
+    }
+
+    private fun endpointWith(rule: UploadRule<String>) = Function { spaces: Spaces ->
+        SpaceEndpoint.builder<String>(spaces, { token, _ -> Optional.of(token) }, { _, _ -> Access.WRITE }).rule(rule).build()
+    }
+}

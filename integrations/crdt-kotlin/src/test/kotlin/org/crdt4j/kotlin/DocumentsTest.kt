@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kotlin
+
+import java.util.HexFormat
+import java.util.Optional
+import java.util.UUID
+import org.crdt4j.causality.VersionVector
+import org.crdt4j.codec.ClassHistory
+import org.crdt4j.codec.Codec
+import org.crdt4j.document.Field
+import org.crdt4j.document.Kind
+import org.crdt4j.document.MergeById
+import org.crdt4j.replica.Replica
+import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertNull
+import org.junit.jupiter.api.Assertions.assertTrue
+import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.assertThrows
+
+/** Data classes as documents. */
+class DocumentsTest {
+    data class Note(val text: String = "", val id: UUID = UUID.randomUUID(), val start: Int = 0, val end: Int = start)
+
+    data class Notes(@MergeById("id") val notes: List<Note> = emptyList())
+
+    data class Profile(val name: String? = null, val settings: Settings = Settings(), val office: Address = Address("Cork", 1))
+
+    data class Relocated(val town: String, val floor: Int, val zip: String? = null, val country: String = "IE")
+
+    data class Holder(val held: ValuesTest.Ordinary? = null)
+
+    data class Wrapped(val city: ValuesTest.City = ValuesTest.City("Cork"), val count: UInt = 4u)
+
+    @JvmRecord
+    data class OfEarlierRelease(val settings: Settings)
+
+    data class Wide(
+        val a0: Int = 1, val a1: Int = 1, val a2: Int = 1, val a3: Int = 1, val a4: Int = 1, val a5: Int = 1, val a6: Int = 1,
+        val a7: Int = 1, val b0: Int = 1, val b1: Int = 1, val b2: Int = 1, val b3: Int = 1, val b4: Int = 1, val b5: Int = 1,
+        val b6: Int = 1, val b7: Int = 1, val c0: Int = 1, val c1: Int = 1, val c2: Int = 1, val c3: Int = 1, val c4: Int = 1,
+        val c5: Int = 1, val c6: Int = 1, val c7: Int = 1, val d0: Int = 1, val d1: Int = 1, val d2: Int = 1, val d3: Int = 1,
+        val d4: Int = 1, val d5: Int = 1, val d6: Int = 1, val d7: Int = 2, val e0: Int = 3, val e1: Int = 4,
+    )
+
+    private val dublin = replica(1)
+    private val madrid = replica(2)
+    private val Replica.doc get() = document("doc")
+    private val Replica.bytes get() = deltasSince(VersionVector.empty()).map { HexFormat.of().formatHex(it) }
+
+    @Test
+    fun aDataClassHasTheBytesOfTheRecord() {
+        val java = replica(1)
+        dublin.doc.write(JOB)
+        java.doc.write(JAVA_JOB)
+        assertEquals(java.bytes, dublin.bytes)
+
+        val changed = JOB.copy(priority = 0, home = Address("Bray"), owner = "ann", limit = 0, aliases = emptyList())
+        dublin.doc.write(changed)
+        java.doc.write(
+            with(JAVA_JOB) {
+                val home = Optional.of(Records.Address("Bray", 0))
+                Records.Job(title, 0, visits, notes, states, steps, sites, office, home, "ann", 0, Optional.of(emptyList()))
+            },
+        )
+        assertEquals(java.bytes, dublin.bytes)
+        assertEquals(changed, java.doc.read<Job>())
+
+        dublin.doc.write(JOB)
+        java.doc.write(JAVA_JOB)
+        assertEquals(java.bytes, dublin.bytes)
+        assertEquals(JOB, java.doc.read<Job>())
+    }
+
+    @Test
+    fun concurrentChangesMergeByTheAnnotations() {
+        dublin.doc.write(JOB)
+        dublin.sendTo(madrid)
+        dublin.doc.update<Job> { it.copy(visits = it.visits + 1, steps = listOf(it.steps[0].copy(title = "climb up"))) }
+        madrid.doc.update<Job> { it.copy(visits = it.visits + 1, office = it.office.copy(floor = 0)) }
+        madrid.doc.update { it.at("steps").records(Step::class.java, "id").update("a") { step -> step.copy(done = true) } }
+        exchange(dublin, madrid)
+
+        val merged = JOB.copy(visits = 4, steps = listOf(Step("a", "climb up", true)), office = Address("Cork", 0))
+        assertEquals(merged, dublin.doc.read<Job>())
+        assertEquals(merged, madrid.doc.read<Job>())
+    }
+
+    @Test
+    fun absentFieldsHaveTheirDefaults() {
+        assertNull(dublin.doc.find<Profile>())
+        assertEquals(Profile(), dublin.doc.read<Profile>())
+        assertEquals(Wrapped(), dublin.doc.read<Wrapped>())
+
+        dublin.doc.update { it.at("e0").assign(9) }
+        assertEquals(Wide(e0 = 9), dublin.doc.read<Wide>())
+    }
+
+    @Test
+    fun whatIsWrittenIsRead_alsoByARecordWithoutTheDefaults() {
+        val all = listOf("light", "").flatMap { theme ->
+            listOf(5, 0).flatMap { volume -> listOf("hello", null).map { Settings(theme, volume, it) } }
+        }
+        for (first in all) {
+            for (second in all) {
+                val name = "$first $second"
+                for (settings in listOf(first, second)) {
+                    dublin.document(name).write(settings)
+                    assertEquals(settings, dublin.document(name).read<Settings>())
+                    assertEquals(settings.run { Records.Settings(theme, volume, motto) }, dublin.document(name).read<Records.Settings>())
+
+                    val profile = Profile(null, settings, Address(settings.theme, settings.volume))
+                    madrid.document(name).write(profile)
+                    assertEquals(profile, madrid.document(name).read<Profile>())
+                }
+            }
+        }
+    }
+
+    @Test
+    fun aDefaultThatIsNoConstantIsStored() {
+        lateinit var written: Note
+        dublin.doc.update<Note> { it.copy(text = "milk").also { note -> written = note } }
+        assertEquals(written, dublin.doc.read<Note>())
+
+        dublin.doc.update<Note> { it.copy(start = 3) }
+        assertEquals(written.copy(start = 3, end = 0), dublin.doc.read<Note>())
+
+        val notes = Notes(listOf(Note(), Note("tea")))
+        madrid.doc.write(notes)
+        assertEquals(notes, madrid.doc.read<Notes>())
+    }
+
+    @Test
+    fun aStoredDefaultLosesToAnEarlierAssignment() {
+        dublin.doc.update<Profile> { it.copy(settings = it.settings.copy(volume = 0, motto = null), office = it.office.copy(city = "Bray")) }
+        madrid.doc.update<Profile> { it.copy(settings = it.settings.copy(theme = "dark"), office = it.office.copy(floor = 0)) }
+        exchange(dublin, madrid)
+
+        assertEquals(Profile(null, Settings("dark", 0, null), Address("Bray", 0)), dublin.doc.read<Profile>())
+        assertEquals(dublin.doc.read<Profile>(), madrid.doc.read<Profile>())
+    }
+
+    @Test
+    fun anOlderCopyDoesNotUndoARemoval() {
+        val read = Profile(name = "ann")
+        dublin.doc.write(read)
+        dublin.doc.update<Profile> { it.copy(name = null) }
+        dublin.doc.write(read, read.copy(settings = Settings(volume = 1)))
+
+        assertEquals(Profile(settings = Settings(volume = 1)), dublin.doc.read<Profile>())
+    }
+
+    @Test
+    fun declaredChangesApply() {
+        val history = ClassHistory.start("city", "floor").renamed("city", "town").added("zip", "none").added("country", "IE")
+        val newer = replica(2, Codec.builder().register<Relocated>(100, history).build())
+        dublin.doc.write(Records.Address("Cork", 2))
+        dublin.sendTo(newer)
+        assertEquals(Relocated("Cork", 2, "none"), newer.doc.read<Relocated>())
+
+        newer.doc.update<Relocated> { it.copy(town = "Bray", zip = null) }
+        newer.sendTo(dublin)
+        assertEquals(Relocated("Bray", 2, null), newer.doc.read<Relocated>())
+        assertEquals(Records.Address("Bray", 2), dublin.doc.read<Records.Address>())
+    }
+
+    @Test
+    fun aMissingValueIsRefusedWithItsName() {
+        val refusal = assertThrows<IllegalStateException> { dublin.doc.read<Address>() }
+
+        assertTrue("no value for [city]: give the parameter a default" in refusal.message!!, refusal.message)
+    }
+
+    @Test
+    fun aClassThatIsNeitherADataClassNorRegisteredIsRefused() {
+        assertThrows<IllegalArgumentException> { dublin.doc.read<Holder>() }
+        assertThrows<IllegalArgumentException> { dublin.doc.write("text") }
+        assertThrows<IllegalArgumentException> { dublin.doc.write(Settings(), Address("Cork")) }
+        assertEquals(Holder(), replica(1, Codec.builder().register(ValuesTest.Ordinary::class.java, 100).build()).doc.read<Holder>())
+    }
+
+    @Test
+    fun inARecordADataClassRemainsARegister() {
+        val document = replica(1, Codec.builder().register(Settings::class.java, 100).build()).doc
+        document.write(OfEarlierRelease(Settings()))
+
+        assertEquals(setOf(Field("settings", Kind.REGISTER)), document.snapshot().keys)
+        assertEquals(OfEarlierRelease(Settings()), document.read<OfEarlierRelease>())
+    }
+
+    @Test
+    fun aTransactionWritesDataClasses() {
+        dublin.update { it.document("doc").write(JOB) }
+
+        assertEquals(JOB, dublin.doc.find<Job>())
+    }
+}
