@@ -46,7 +46,7 @@ public final class Seats {
     /** Loads a space with all that the store has now, and keeps it until the seat is closed. */
     public Seat take(String space) {
         host.checkMayWait("serving a space");
-        return new Seat(host, host.acquire(Store.checkName(space)));
+        return new Seat(host, host.acquire(Store.checkSpace(space)));
     }
 
     /**

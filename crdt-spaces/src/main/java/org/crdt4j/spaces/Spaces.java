@@ -41,10 +41,11 @@ public final class Spaces implements AutoCloseable {
     /**
      * Returns a space, without loading it. One that was never written is empty.
      *
-     * @param name 1 to 200 characters, without control characters
+     * @param name 1 to 300 characters, at a client 1 to 200, without control characters
      */
     public Space space(String name) {
-        return new Space(engine, Store.checkName(Objects.requireNonNull(name, "name")));
+        Objects.requireNonNull(name, "name");
+        return new Space(engine, engine.client == null ? Store.checkSpace(name) : Store.checkName(name));
     }
 
     /**

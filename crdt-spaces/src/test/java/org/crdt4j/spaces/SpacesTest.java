@@ -475,7 +475,7 @@ final class SpacesTest {
     void badArguments_areRefused() {
         Spaces spaces = processes.start().spaces();
 
-        for (String name : List.of("", "a\nb", "x".repeat(201), "\ud800")) {
+        for (String name : List.of("", "a\nb", "x".repeat(301), "\ud800")) {
             assertThrows(IllegalArgumentException.class, () -> spaces.space(name));
         }
         assertThrows(IllegalArgumentException.class, () -> spaces.list("", "", 0));

@@ -176,7 +176,7 @@ public final class MemoryStore implements Store {
 
     @Override
     public void signal(String space, byte[] data) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         if (data.length > MAX_SIGNAL_BYTES) {
             throw new IllegalArgumentException("a signal has at most " + MAX_SIGNAL_BYTES + " bytes");
         }
@@ -195,7 +195,7 @@ public final class MemoryStore implements Store {
     public void close() {}
 
     private MemoryLog log(String space) {
-        MemoryLog log = logs.get(Store.checkName(space));
+        MemoryLog log = logs.get(Store.checkSpace(space));
         return log == null ? new MemoryLog(Head.NONE) : log;
     }
 
@@ -210,7 +210,7 @@ public final class MemoryStore implements Store {
     private static <V> NavigableMap<String, V> following(NavigableMap<String, V> all, String prefix, String after) {
         for (String bound : List.of(prefix, after)) {
             if (!bound.isEmpty()) {
-                Store.checkName(bound);
+                Store.checkSpace(bound);
             }
         }
         return MemoryLog.BY_CODE_POINT.compare(prefix, after) > 0

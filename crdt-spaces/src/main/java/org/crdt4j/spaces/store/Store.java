@@ -16,15 +16,18 @@ import org.jspecify.annotations.Nullable;
  * Keeps a log of changes, a snapshot and marks for each space. It knows nothing of the types: data is bytes.
  *
  * <p>Every method is thread-safe and atomic, and what it wrote is durable when it returns. Every method may throw {@link StoreException};
- * a write may then have happened or not. Names follow {@link #checkName}, and are ordered by code point. Arrays are not copied: do not
+ * a write may then have happened or not. Names follow {@link #checkSpace} or {@link #checkName}, and are ordered by code point. Arrays are not copied: do not
  * change one that was given to a store or came from it.
  *
  * <p>Applications only choose a store. {@code StoreLaws} in the test kit checks one of your own.
  */
 public interface Store extends AutoCloseable {
 
-    /** The most characters in the name of a space, an author or a mark. */
+    /** The most characters in the name of an author, a mark, or a space of a client. */
     int MAX_NAME_LENGTH = 200;
+
+    /** The most characters in the name of a space. That leaves room for a prefix before a name of 255 characters. */
+    int MAX_SPACE_LENGTH = 300;
 
     /** The most bytes in a signal. */
     int MAX_SIGNAL_BYTES = 64 << 10;
@@ -35,9 +38,22 @@ public interface Store extends AutoCloseable {
      * @throws IllegalArgumentException unless it has 1 to 200 characters, no control character and no half of a surrogate pair
      */
     static String checkName(String name) {
-        if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
+        return checkText(name, MAX_NAME_LENGTH);
+    }
+
+    /**
+     * Returns a valid name of a space.
+     *
+     * @throws IllegalArgumentException unless it has 1 to 300 characters, no control character and no half of a surrogate pair
+     */
+    static String checkSpace(String space) {
+        return checkText(space, MAX_SPACE_LENGTH);
+    }
+
+    private static String checkText(String name, int most) {
+        if (name.isEmpty() || name.length() > most) {
             throw new IllegalArgumentException(
-                    "a name has 1 to " + MAX_NAME_LENGTH + " characters, but this has " + name.length());
+                    "a name has 1 to " + most + " characters, but this has " + name.length());
         }
         for (int index = 0; index < name.length(); ) {
             int each = name.codePointAt(index);
@@ -262,7 +278,7 @@ public interface Store extends AutoCloseable {
     record Append(String space, int generation, List<Change> changes, Map<String, byte[]> marks) {
         /** Checks the names. */
         public Append {
-            checkName(space);
+            checkSpace(space);
             changes = List.copyOf(changes);
             marks = Map.copyOf(marks);
             marks.keySet().forEach(Store::checkName);

@@ -134,13 +134,13 @@ public final class JdbcStore implements Store {
 
     @Override
     public Log read(String space, long after) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         return call("read a space", ready -> ready.readLog(space, after));
     }
 
     @Override
     public Map<String, Head> heads(Collection<String> spaces) {
-        List<String> names = spaces.stream().map(Store::checkName).toList();
+        List<String> names = spaces.stream().map(Store::checkSpace).toList();
         Map<String, Head> heads = call("read the heads of spaces", ready -> ready.heads(names));
         names.forEach(name -> heads.putIfAbsent(name, Head.NONE));
         return heads;
@@ -163,13 +163,13 @@ public final class JdbcStore implements Store {
 
     @Override
     public boolean snapshot(String space, Head head, byte[] data) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         return head.position() > 0 && call("save a snapshot", ready -> ready.snapshot(space, head, data));
     }
 
     @Override
     public Head delete(String space) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         long tag = JdbcLease.RANDOM.nextLong();
         Head head = call("delete a space", ready -> {
             Head deleted = ready.delete(space, tag);
@@ -182,7 +182,7 @@ public final class JdbcStore implements Store {
 
     @Override
     public byte @Nullable [] mark(String space, String name) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         Store.checkName(name);
         return query("read a mark", session -> Optional.ofNullable(Logs.mark(session, space, name)))
                 .orElse(null);
@@ -196,7 +196,7 @@ public final class JdbcStore implements Store {
             String name,
             byte @Nullable [] expected,
             Map<String, byte @Nullable []> writes) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         Store.checkName(name);
         writes.keySet().forEach(Store::checkName);
         return call("write marks", ready -> ready.mark(space, generation, name, expected, writes));
@@ -204,7 +204,7 @@ public final class JdbcStore implements Store {
 
     @Override
     public List<Mark> marks(String space, String prefix, String after, int limit) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         checkPage(limit, prefix, after);
         return query("list marks", session -> Logs.marks(session, space, prefix, after, limit));
     }
@@ -218,7 +218,7 @@ public final class JdbcStore implements Store {
 
     @Override
     public void signal(String space, byte[] data) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         if (data.length > MAX_SIGNAL_BYTES) {
             throw new IllegalArgumentException("a signal has at most " + MAX_SIGNAL_BYTES + " bytes");
         }
@@ -322,7 +322,7 @@ public final class JdbcStore implements Store {
         }
         for (String bound : bounds) {
             if (!bound.isEmpty()) {
-                Store.checkName(bound);
+                Store.checkSpace(bound);
             }
         }
     }

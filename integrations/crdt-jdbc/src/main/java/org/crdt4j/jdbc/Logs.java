@@ -48,7 +48,7 @@ final class Logs {
 
     /** After a prefix, this sorts behind all names that start with it. A range has no wildcards to escape, and uses the index. */
     private static final String LAST =
-            Character.toString(Character.MAX_CODE_POINT).repeat(Store.MAX_NAME_LENGTH / 2 + 1);
+            Character.toString(Character.MAX_CODE_POINT).repeat(Store.MAX_SPACE_LENGTH / 2 + 1);
 
     private Logs() {}
 

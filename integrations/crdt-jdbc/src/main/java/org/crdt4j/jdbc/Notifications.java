@@ -79,12 +79,12 @@ final class Notifications {
     private static void deliver(String[] lines, Store.Listener listener) {
         if (lines[0].equals("changed")) {
             for (int index = 3; index < lines.length; index++) {
-                listener.changed(Store.checkName(lines[index]), Long.parseLong(lines[1]), Long.parseLong(lines[2]));
+                listener.changed(Store.checkSpace(lines[index]), Long.parseLong(lines[1]), Long.parseLong(lines[2]));
             }
         } else if (lines[0].equals("signal") && lines.length == 3) {
             byte[] data = Base64.getDecoder().decode(lines[2]);
             if (data.length <= Store.MAX_SIGNAL_BYTES) {
-                listener.signalled(Store.checkName(lines[1]), data);
+                listener.signalled(Store.checkSpace(lines[1]), data);
             }
         }
     }

@@ -100,7 +100,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
      * Returns a handle of a document, whether or not a browser has it open.
      *
      * @param name the name that pages give to their provider
-     * @throws IllegalArgumentException if it is empty, not printable, or has more than 200 characters with the prefix
+     * @throws IllegalArgumentException if it is empty, not printable, or has more than 300 characters with the prefix
      */
     public ReplicatedYDocument document(String name) {
         return rooms.configured(source.document(checkName(name)));
@@ -206,7 +206,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         if (document.isEmpty()) {
             throw new IllegalArgumentException("the name of a document is empty");
         }
-        Store.checkName(prefix + document);
+        Store.checkSpace(prefix + document);
         return document;
     }
 

@@ -178,7 +178,7 @@ final class LogRules {
     }
 
     private static void badNamesAreRefused(Trial t) {
-        for (String name : List.of("a\0b", "a\nb", "\uD83D", "x".repeat(Store.MAX_NAME_LENGTH + 1))) {
+        for (String name : List.of("a\0b", "a\nb", "\uD83D", "x".repeat(Store.MAX_SPACE_LENGTH + 1))) {
             List<Trial.Action> calls = List.of(
                     () -> t.store.read(name, 0),
                     () -> t.store.heads(List.of(name)),
