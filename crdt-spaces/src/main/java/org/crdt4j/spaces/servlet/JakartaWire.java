@@ -26,9 +26,12 @@ public final class JakartaWire extends Endpoint {
 
     private final Links links;
     private final Handshake handshake;
+    private final Runnable used;
     private volatile @Nullable Link link;
 
-    JakartaWire(Links links, Handshake handshake) {
+    /** @param used called for each part of a message that arrives */
+    JakartaWire(Links links, Handshake handshake, Runnable used) {
+        this.used = used;
         this.links = links;
         this.handshake = handshake;
     }
@@ -38,6 +41,12 @@ public final class JakartaWire extends Endpoint {
             @Override
             public <T> T getEndpointInstance(Class<T> type) {
                 return type.cast(JakartaWire.this);
+            }
+
+            /** A browser that has offered subprotocols drops a socket without one. The servers on Node.js take the first. */
+            @Override
+            public String getNegotiatedSubprotocol(List<String> supported, List<String> requested) {
+                return requested.isEmpty() ? "" : requested.get(0);
             }
 
             /** Compression would take 300 KB outside the heap for each socket, for messages of a few bytes. */
@@ -54,7 +63,10 @@ public final class JakartaWire extends Endpoint {
         link = opened;
         session.setMaxIdleTimeout(0); // the link pings
         // In parts, or the container would keep a buffer of the largest size for each socket.
-        session.addMessageHandler(ByteBuffer.class, opened::receive);
+        session.addMessageHandler(ByteBuffer.class, (part, last) -> {
+            used.run();
+            opened.receive(part, last);
+        });
         session.addMessageHandler(String.class, (text, last) -> opened.receiveText());
         session.addMessageHandler(PongMessage.class, pong -> opened.pong());
         opened.open(handshake);

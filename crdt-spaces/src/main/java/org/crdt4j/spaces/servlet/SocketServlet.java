@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.servlet;
 
+import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.socket.SocketConnection;
+import jakarta.servlet.http.HttpSession;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -22,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves an endpoint by Jakarta WebSocket. Map it to a path such as {@code /documents/*}. The container's filters see each request
- * before it becomes a WebSocket, so the application's login applies, and {@link Handshake#principal} has its user.
+ * before it becomes a WebSocket, so the application's login applies, and {@link Handshake#principal} has its user. Messages
+ * of a user who is logged in keep the HTTP session from timing out, as requests do.
  */
 @SuppressWarnings("exports") // a servlet container has the Jakarta modules
 public final class SocketServlet extends HttpServlet {
@@ -31,6 +35,7 @@ public final class SocketServlet extends HttpServlet {
 
     private final transient SocketEndpoint endpoint;
     private final transient Origins origins;
+    private final transient Logins logins = new Logins(System::currentTimeMillis);
     private transient volatile @Nullable Links links;
 
     /**
@@ -46,7 +51,18 @@ public final class SocketServlet extends HttpServlet {
     @Override
     public void init() throws ServletException {
         container();
-        links = Links.start(endpoint);
+        links = Links.start(new SocketEndpoint() {
+            @Override
+            public SocketSession open(Handshake handshake, SocketConnection connection) {
+                return endpoint.open(handshake, connection);
+            }
+
+            @Override
+            public void tick() {
+                logins.tick();
+                endpoint.tick();
+            }
+        });
     }
 
     @Override
@@ -67,11 +83,17 @@ public final class SocketServlet extends HttpServlet {
         Links open = links;
         if (open == null) {
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
-        } else if (origins.allow(handshake) || Origins.isOwnPage(handshake)) {
-            upgrade(request, response, new JakartaWire(open, handshake));
+        } else if (origins.allow(handshake) || Origins.isOwnPage(handshake, server(request))) {
+            HttpSession login = request.getUserPrincipal() == null ? null : request.getSession(false);
+            upgrade(request, response, new JakartaWire(open, handshake, login == null ? () -> {} : logins.of(login)));
         } else {
+            origins.logRefusal(handshake);
             response.setStatus(HttpServletResponse.SC_FORBIDDEN);
         }
+    }
+
+    private static String server(HttpServletRequest request) {
+        return request.getScheme() + "://" + request.getServerName() + ":" + request.getServerPort();
     }
 
     private void upgrade(HttpServletRequest request, HttpServletResponse response, JakartaWire wire)
@@ -116,6 +138,7 @@ public final class SocketServlet extends HttpServlet {
         links = null;
         if (open != null) {
             open.close();
+            logins.restore();
         }
     }
 }

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SocketServer implements AutoCloseable {
 
+    /* A token of 16 KiB, in a header and in the address, and cookies of the same size fit. */
+    private static final int HEADER_BYTES = 64 << 10;
+
     private final Server jetty;
     private final ServerConnector connector;
     private final Map<String, Links> endpoints = new LinkedHashMap<>();
@@ -37,6 +40,8 @@ public final class SocketServer implements AutoCloseable {
         jetty = new Server(threads);
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
+        http.setRequestHeaderSize(HEADER_BYTES);
+        http.setMaxResponseHeaderSize(HEADER_BYTES); // the answer repeats a subprotocol, which may be a token
         http.setUriCompliance(UriCompliance.UNSAFE); // a path names a document, never a file
         SslContextFactory.Server tls = null;
         if (settings.tls != null) {

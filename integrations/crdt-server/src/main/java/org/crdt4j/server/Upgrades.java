@@ -74,12 +74,15 @@ final class Upgrades extends Handler.Abstract {
             return answer(response, callback, HttpStatus.BAD_REQUEST_400, "The address is not UTF-8.");
         }
         if (!origins.allow(handshake)) {
+            origins.logRefusal(handshake);
             return answer(response, callback, HttpStatus.FORBIDDEN_403, "This page is not among the server's origins.");
         }
         WebSocketNegotiator negotiator = new WebSocketNegotiator.AbstractNegotiator() {
             @Override
             public JettyWire negotiate(ServerUpgradeRequest upgrade, ServerUpgradeResponse answer, Callback done) {
                 answer.setExtensions(List.of()); // compression takes 300 KB outside the heap for each socket
+                // A browser that has offered subprotocols drops a socket without one. The servers on Node.js take the first.
+                upgrade.getSubProtocols().stream().findFirst().ifPresent(answer::setAcceptedSubProtocol);
                 return new JettyWire(links, handshake);
             }
         };

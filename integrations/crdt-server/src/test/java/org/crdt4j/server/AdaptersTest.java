@@ -193,6 +193,34 @@ final class AdaptersTest {
             assertTrue(echo.ticks.tryAcquire(2, 2, TimeUnit.MINUTES));
         }
 
+        @Test
+        void theFirstSubprotocolIsAnswered() {
+            WebSocket socket = HTTP.newWebSocketBuilder()
+                    .subprotocols("access_token", "abc")
+                    .buildAsync(URI.create("ws://127.0.0.1:" + port + "/echo"), new WebSocket.Listener() {})
+                    .join();
+            assertEquals("access_token", socket.getSubprotocol());
+            socket.abort();
+        }
+
+        /** Returns the status of a request for a socket with some headers, each a name and a value. */
+        int statusWith(String... headers) {
+            WebSocket.Builder builder = HTTP.newWebSocketBuilder();
+            for (int index = 0; index < headers.length; index += 2) {
+                builder.header(headers[index], headers[index + 1]);
+            }
+            try {
+                builder.buildAsync(URI.create("ws://127.0.0.1:" + port + "/echo"), new WebSocket.Listener() {})
+                        .join()
+                        .abort();
+                return 101;
+            } catch (CompletionException refused) {
+                return ((WebSocketHandshakeException) refused.getCause())
+                        .getResponse()
+                        .statusCode();
+            }
+        }
+
         private int status(String target, String origin) {
             CompletionException refused =
                     assertThrows(CompletionException.class, () -> new Client(port, target, origin));
@@ -223,6 +251,13 @@ final class AdaptersTest {
         @AfterAll
         void stop() {
             server.close();
+        }
+
+        @Test
+        void tokenAndCookiesOf16KiBFitIntoTheHeaders() {
+            String large = "x".repeat(16 << 10);
+            assertEquals(101, statusWith("Authorization", "Bearer " + large, "Cookie", "a=" + large));
+            assertEquals(431, statusWith("Cookie", "a=" + large.repeat(4)));
         }
 
         @Test
@@ -261,6 +296,14 @@ final class AdaptersTest {
         void stop() throws Exception {
             tomcat.stop();
             tomcat.destroy();
+        }
+
+        @Test
+        void theOwnPageConnectsThroughAProxyThatNamesItsHost() {
+            String own = "https://own.example.com";
+            assertEquals(101, statusWith("Origin", own, "X-Forwarded-Host", "own.example.com, inner"));
+            assertEquals(403, statusWith("Origin", own));
+            assertEquals(403, statusWith("Origin", "https://example.org", "X-Forwarded-Host", "own.example.com"));
         }
     }
 }

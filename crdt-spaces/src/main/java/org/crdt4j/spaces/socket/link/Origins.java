@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket.link;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Collection;
@@ -19,7 +21,11 @@ public final class Origins {
     private static final String ANY = "*";
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
+    private static final int LOGGED_PAGES = 100;
+    private static final int LONGEST_LOGGED_PAGE = 300;
+
     private final Set<String> listed = new HashSet<>();
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     /** Takes origins such as {@code https://app.example.com}, or {@code *}. */
     public Origins(Collection<String> origins) {
@@ -48,11 +54,37 @@ public final class Origins {
                 || (server != null && LOOPBACK.contains(page.getHost()) && LOOPBACK.contains(server.getHost()));
     }
 
-    /** Returns whether the page comes from the host and port that it connects to. */
-    public static boolean isOwnPage(Handshake handshake) {
+    /**
+     * Returns whether the page comes from the host and port that it connects to. A proxy may have replaced the header {@code Host}. Its header
+     * {@code X-Forwarded-Host} can be trusted here, since a page cannot add headers to the request for a WebSocket.
+     *
+     * @param server the scheme, host and port of the request, as the web server has determined them
+     */
+    public static boolean isOwnPage(Handshake handshake, String server) {
         URI page = parse(handshake.header("Origin").orElse(""));
-        URI server = page == null ? null : server(page, handshake);
-        return page != null && server != null && authority(page).equals(authority(server));
+        if (page == null) {
+            return false;
+        }
+        String forwarded = handshake.header("X-Forwarded-Host").orElse("").split(",", -1)[0];
+        return isAt(page, parse(server))
+                || isAt(page, server(page, handshake))
+                || isAt(page, parse(page.getScheme() + "://" + forwarded.trim()));
+    }
+
+    private static boolean isAt(URI page, @Nullable URI server) {
+        return server != null && authority(page).equals(authority(server));
+    }
+
+    /** Logs that a page was refused, since a browser does not show the reason. Browsers try again and again, so each page is logged once. */
+    public void logRefusal(Handshake handshake) {
+        URI page = parse(handshake.header("Origin").orElse(""));
+        String name = page == null || page.getHost().length() + page.getScheme().length() > LONGEST_LOGGED_PAGE
+                ? "an unknown origin"
+                : page.getScheme() + "://" + authority(page);
+        if (logged.size() < LOGGED_PAGES && logged.add(name)) {
+            Links.LOG.log(
+                    Level.WARNING, "a page from " + name + " may not connect: it is not among the origins");
+        }
     }
 
     private static @Nullable URI server(URI page, Handshake handshake) {
