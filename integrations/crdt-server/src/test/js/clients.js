@@ -3,6 +3,8 @@
 import { createInterface } from 'node:readline'
 import { HocuspocusProvider, HocuspocusProviderWebsocket } from '@hocuspocus/provider'
 import 'fake-indexeddb/auto'
+import * as Hocuspocus2 from 'hocuspocus-provider-2'
+import * as Hocuspocus3 from 'hocuspocus-provider-3'
 import WebSocket from 'ws'
 import { IndexeddbPersistence } from 'y-indexeddb'
 import { WebsocketProvider as Provider31 } from 'y-websocket'
@@ -31,7 +33,46 @@ const page = (doc, provider, events) => ({
   saved: () => until(() => provider.synced && !provider.unsyncedChanges)
 })
 
+// What a provider throws in an event handler would show only in the console of a browser.
+const thrown = []
+process.on('uncaughtException', failure => thrown.push(failure.message))
+
+const hocuspocusByVersion = { 2: Hocuspocus2, 3: Hocuspocus3, 4: { HocuspocusProvider, HocuspocusProviderWebsocket } }
+
+// A page with any provider, on a socket of its own. Its events are the refusals and closes that its code hears of.
+const any = (kind, url, name, { token, headers, protocols, ...options } = {}) => {
+  class WebSocketPolyfill extends WebSocket {
+    constructor (address, offered) {
+      super(address, offered, { headers })
+    }
+  }
+  const doc = new Y.Doc()
+  const events = []
+  if (kind === 'y-websocket') {
+    const params = token ? { token } : {}
+    const provider = new Provider31(url, name, doc, { params, protocols, WebSocketPolyfill, disableBc: true, maxBackoffTime: 200 })
+    provider.on('connection-close', event => events.push('closed: ' + event?.reason))
+    return page(doc, provider, events)
+  }
+  const library = hocuspocusByVersion[kind]
+  const provider = new library.HocuspocusProvider({
+    websocketProvider: new library.HocuspocusProviderWebsocket({ url, WebSocketPolyfill, delay: 100, minDelay: 100, maxDelay: 200 }),
+    name,
+    token,
+    document: doc,
+    broadcast: false,
+    onAuthenticationFailed: ({ reason }) => events.push('refused: ' + reason),
+    onStateless: ({ payload }) => events.push(payload),
+    ...options
+  })
+  provider.on('close', ({ event }) => events.push('closed: ' + event.reason))
+  provider.attach?.()
+  return page(doc, provider, events)
+}
+
 Object.assign(globalThis, {
+  any,
+  thrown,
   until,
   localCopy: (name, doc) => new IndexeddbPersistence(name, doc),
   websocket (version, url, name, params = {}) {

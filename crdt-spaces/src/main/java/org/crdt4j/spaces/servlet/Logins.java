@@ -80,7 +80,8 @@ final class Logins {
         private boolean extend() {
             long requestAt = session.getLastAccessedTime();
             int present = session.getMaxInactiveInterval();
-            long[] before = session.getAttribute(EXTENSION) instanceof long[] values && values[1] == present ? values : null;
+            long[] before =
+                    session.getAttribute(EXTENSION) instanceof long[] values && values[1] == present ? values : null;
             long usual = before == null ? present : before[0];
             long latest = before == null || messageAt == 0 ? messageAt : Math.max(messageAt, before[2]);
             long idle = Math.max(0, latest - requestAt) / MILLIS_A_SECOND;

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.servlet;
 
-import org.crdt4j.spaces.socket.SocketSession;
-import org.crdt4j.spaces.socket.SocketConnection;
-import jakarta.servlet.http.HttpSession;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpSession;
 import jakarta.websocket.DeploymentException;
 import jakarta.websocket.server.ServerContainer;
 import jakarta.websocket.server.ServerEndpointConfig;
@@ -18,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.socket.link.Links;
 import org.crdt4j.spaces.socket.link.Origins;
 import org.jspecify.annotations.Nullable;

@@ -26,7 +26,10 @@ final class LoginsTest {
                 return switch (method.getName()) {
                     case "getLastAccessedTime" -> (Object) (requestAt * 1_000);
                     case "getMaxInactiveInterval" -> (Object) timeout;
-                    case "setMaxInactiveInterval" -> (Object) (timeout = (Integer) arguments[0]);
+                    case "setMaxInactiveInterval" -> {
+                        timeout = (Integer) arguments[0];
+                        yield null;
+                    }
                     case "getAttribute" -> attributes.get(arguments[0]);
                     default -> attributes.put(arguments[0], arguments[1]);
                 };

@@ -81,7 +81,8 @@ final class Upgrades extends Handler.Abstract {
             @Override
             public JettyWire negotiate(ServerUpgradeRequest upgrade, ServerUpgradeResponse answer, Callback done) {
                 answer.setExtensions(List.of()); // compression takes 300 KB outside the heap for each socket
-                // A browser that has offered subprotocols drops a socket without one. The servers on Node.js take the first.
+                // A browser that has offered subprotocols drops a socket without one. The servers on Node.js take the
+                // first.
                 upgrade.getSubProtocols().stream().findFirst().ifPresent(answer::setAcceptedSubProtocol);
                 return new JettyWire(links, handshake);
             }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket.link;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -9,6 +8,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.spaces.socket.Handshake;
 import org.jspecify.annotations.Nullable;
 
@@ -82,8 +82,7 @@ public final class Origins {
                 ? "an unknown origin"
                 : page.getScheme() + "://" + authority(page);
         if (logged.size() < LOGGED_PAGES && logged.add(name)) {
-            Links.LOG.log(
-                    Level.WARNING, "a page from " + name + " may not connect: it is not among the origins");
+            Links.LOG.log(Level.WARNING, "a page from " + name + " may not connect: it is not among the origins");
         }
     }
 

@@ -20,6 +20,9 @@ final class DocumentConnection implements YConnection {
 
     private static final long LONGEST_NOTICE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** How long a provider that was refused without a token may take to send one. */
+    static final long LATE_TOKEN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     /** The part of a socket that carries a document, with what its protocol says about access. Thread-safe. */
     interface Channel extends YConnection {
 
@@ -41,6 +44,9 @@ final class DocumentConnection implements YConnection {
         }
     }
 
+    /** A refusal that the browser gets at a time, unless it sends a token before. */
+    private record HeldRefusal(String reason, long dueAt) {}
+
     final String document;
     private final YEditors editors;
     private final Handshake handshake;
@@ -51,7 +57,8 @@ final class DocumentConnection implements YConnection {
     private final AtomicReference<Question> latestQuestion = new AtomicReference<>(new Question(0, ""));
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    /* Only the queue writes these two. */
+    /* Only the queue writes these three. */
+    private volatile @Nullable HeldRefusal held;
     private volatile Permission permission = new Permission(0, YGrant.none(), 0, 0);
     private volatile @Nullable YSession session;
 
@@ -76,6 +83,20 @@ final class DocumentConnection implements YConnection {
 
     /** Asks the access function with the first token or a new one. The first grant opens the document. */
     void authenticate(String token) {
+        authenticate(token, false);
+    }
+
+    /**
+     * Does the same for a provider that has sent no token of its own. It may only be late with one, so a refusal is held back for a moment.
+     *
+     * @param token that of the address, or empty
+     */
+    void authenticateUnasked(String token) {
+        authenticate(token, true);
+    }
+
+    private void authenticate(String token, boolean mayGetAToken) {
+        held = null;
         if (!editors.isName(document)) {
             close(YSession.INVALID, "the name of the document is empty, too long or not printable");
             return;
@@ -86,7 +107,7 @@ final class DocumentConnection implements YConnection {
         } else if (isClosed()) {
             editors.remove(this);
         } else {
-            closeOnFailure(() -> take(ask(question), true));
+            closeOnFailure(() -> take(ask(question, mayGetAToken), true));
         }
     }
 
@@ -95,19 +116,22 @@ final class DocumentConnection implements YConnection {
      * from now on. Thread-safe.
      */
     void recheck() {
-        if (!isClosed()) {
+        if (!isClosed() && held == null) {
             closeOnFailure(() -> {
-                Permission answer =
-                        ask(latestQuestion.updateAndGet(before -> new Question(before.number + 1, before.token)));
+                Question question =
+                        latestQuestion.updateAndGet(before -> new Question(before.number + 1, before.token));
+                Permission answer = ask(question, false);
                 queue.executeHereIfIdle(() -> closeOnFailure(() -> take(answer, false)));
             });
         }
     }
 
-    private Permission ask(Question question) {
+    private Permission ask(Question question, boolean holdsRefusal) {
         YGrant grant = editors.grant(YRequest.of(document, question.token, handshake));
-        if (grant.access() == YAccess.NONE && question.number > permission.question) {
-            close(YSession.FORBIDDEN, "no access to this document");
+        if (grant.access() == YAccess.NONE && holdsRefusal) {
+            held = new HeldRefusal(grant.reason(), editors.rooms.nanoTime.getAsLong() + LATE_TOKEN_NANOS);
+        } else if (grant.access() == YAccess.NONE && question.number > permission.question) {
+            close(YSession.FORBIDDEN, grant.reason());
         }
         Duration validity = grant.validity();
         long nanos = validity == null ? 0 : validity.toNanos();
@@ -117,7 +141,7 @@ final class DocumentConnection implements YConnection {
 
     private void take(Permission answer, boolean browserWaits) {
         Permission before = permission;
-        if (isClosed() || answer.question < before.question) {
+        if (isClosed() || held != null || answer.question < before.question) {
             return;
         }
         permission = answer;
@@ -176,6 +200,10 @@ final class DocumentConnection implements YConnection {
 
     /** Asks for a new token shortly before the grant ends, and closes the document when it has ended. The timer calls this. */
     void tick(long now) {
+        HeldRefusal refusal = held;
+        if (refusal != null && now - refusal.dueAt >= 0) {
+            close(YSession.FORBIDDEN, refusal.reason);
+        }
         closeIfExpired(now);
         Permission present = permission;
         if (present.isPast(present.noticeAt, now) && present != noticed && !isClosed()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -13,8 +14,8 @@ import org.crdt4j.yjs.wire.ByteInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The WebSocket of a browser. Its first message tells the protocol: y-websocket begins with a sync message, the byte 0, and Hocuspocus with the
- * length of a name.
+ * The WebSocket of a browser. Its first request tells the protocol: y-websocket asks with a sync message, which begins with the byte 0, and
+ * Hocuspocus with the name of a document. What a page sends before that waits.
  *
  * <p>The web server calls it from one thread at a time. That thread only finds the document of a message. Each document has a queue of its own,
  * so one that waits for the application delays no other.
@@ -27,6 +28,9 @@ final class EditorSocket implements QueuedSession {
     /* what surrounds a state vector in its message */
     private static final int ENVELOPE_BYTES = 8 << 10;
 
+    private static final int EARLY_BYTES = 256 << 10;
+    private static final int BYTES_OF_AN_EARLY_MESSAGE = 200;
+
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final YEditors editors;
@@ -36,6 +40,10 @@ final class EditorSocket implements QueuedSession {
 
     /* Runs the documents one at a time, while none is granted and the threads for such sockets are used up. */
     private final SerialQueue firstRequests;
+
+    /* The messages before the first request. A page may send its awareness or a message of its own as soon as it is connected. */
+    private final List<byte[]> early = new ArrayList<>(0);
+    private long earlyBytes;
 
     /* at most one is set */
     private @Nullable Single single;
@@ -69,7 +77,7 @@ final class EditorSocket implements QueuedSession {
 
     @Override
     public boolean isSlow(byte[] message) {
-        return shared != null ? HocuspocusSocket.callsTheApplication(message) : single == null || isCustom(message);
+        return shared != null ? shared.callsTheApplication(message) : single == null || isCustom(message);
     }
 
     /* The first byte tells, because a kind that needs more bytes is above those of the protocol. */
@@ -100,18 +108,36 @@ final class EditorSocket implements QueuedSession {
         }
         try {
             if (single != null) {
-                return single.taskFor(message, false);
-            } else if (shared == null && new ByteInput(message).octet() == Messages.SYNC) {
-                single = new Single();
-                return single.taskFor(message, true);
-            } else if (shared == null) {
-                shared = new HocuspocusSocket(editors, handshake, connection, this::execute, this::admit);
+                return new Task(single.queue, isCustom(message), single.receiving(message));
             }
-            return shared.route(message);
+            return shared != null ? shared.route(message) : begin(message);
         } catch (CorruptDataException invalid) {
             refuse(invalid);
             return null;
         }
+    }
+
+    private @Nullable Task begin(byte[] message) {
+        if (new ByteInput(message).octet() == Messages.SYNC) {
+            single = new Single();
+            return single.opening(message, takeEarly());
+        } else if (handshake.path().isEmpty() || HocuspocusSocket.asksForADocument(message)) {
+            shared = new HocuspocusSocket(editors, handshake, connection, this::execute, this::admit);
+            for (byte[] before : takeEarly()) {
+                Task unused = shared.route(before); // there is none, since no document is open
+            }
+            return shared.route(message);
+        } else if (earlyBytes + message.length <= EARLY_BYTES) {
+            earlyBytes += message.length + BYTES_OF_AN_EARLY_MESSAGE;
+            early.add(message);
+        }
+        return null;
+    }
+
+    private List<byte[]> takeEarly() {
+        List<byte[]> taken = List.copyOf(early);
+        early.clear();
+        return taken;
     }
 
     private void run(Task task) {
@@ -195,14 +221,19 @@ final class EditorSocket implements QueuedSession {
         final DocumentConnection document =
                 new DocumentConnection(editors, handshake.path(), handshake, Protocol.Y_WEBSOCKET, this, queue);
 
-        Task taskFor(byte[] message, boolean isFirst) {
-            return new Task(queue, isFirst || isCustom(message), () -> {
-                if (isFirst) {
-                    document.authenticate(handshake.parameter("token").orElse(""));
-                }
+        Task opening(byte[] request, List<byte[]> before) {
+            return new Task(queue, true, () -> {
+                document.authenticate(handshake.parameter("token").orElse(""));
+                receiving(request).run();
+                before.forEach(message -> receiving(message).run());
+            });
+        }
+
+        Runnable receiving(byte[] message) {
+            return () -> {
                 ByteInput in = new ByteInput(message);
                 document.receive(in.number(), in);
-            });
+            };
         }
 
         @Override

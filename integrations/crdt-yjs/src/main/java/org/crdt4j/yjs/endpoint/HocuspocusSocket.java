@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
@@ -47,6 +48,9 @@ final class HocuspocusSocket {
     private final List<Early> early = new ArrayList<>();
     private long earlyBytes;
 
+    /* Version 2 of the provider sends no token if it has none. Once a socket has carried one, each of its documents needs one. */
+    private boolean hasCarriedAToken;
+
     /**
      * Creates a socket without documents.
      *
@@ -66,13 +70,31 @@ final class HocuspocusSocket {
         return addresses.values().stream().anyMatch(Address::mayWrite);
     }
 
+    /** Returns whether a message is one with which a provider asks for a document: a token or a state vector. */
+    static boolean asksForADocument(byte[] message) {
+        try {
+            ByteInput in = new ByteInput(message);
+            ByteInput unusedAddress = in.part();
+            long kind = in.number();
+            long step = in.number();
+            ByteInput unusedContent = in.part();
+            return kind == Messages.AUTHENTICATION
+                    ? step == TOKEN
+                    : kind == Messages.SYNC && step == Messages.STATE_VECTOR && !in.hasMore();
+        } catch (CorruptDataException somethingElse) {
+            return false;
+        }
+    }
+
     /** Returns whether a message is for the access function or a hook. */
-    static boolean callsTheApplication(byte[] message) {
+    boolean callsTheApplication(byte[] message) {
         try {
             ByteInput in = new ByteInput(message);
             ByteInput unused = in.part();
             long kind = in.number();
-            return kind == Messages.AUTHENTICATION || isForAHook(kind);
+            return kind == Messages.AUTHENTICATION
+                    || isForAHook(kind)
+                    || (!hasCarriedAToken && asksForADocument(message));
         } catch (CorruptDataException pingOrInvalid) {
             return false;
         }
@@ -99,10 +121,18 @@ final class HocuspocusSocket {
             if (in.number() != TOKEN) {
                 throw ByteInput.corrupt("an authentication message without a token");
             }
-            return authenticate(address == null ? new Address(name) : address, in.string());
+            hasCarriedAToken = true;
+            String token = in.string();
+            boolean knowsClose = token.isEmpty() || in.hasMore(); // version 4 appends its number
+            return open(name, opened -> opened.authenticate(token, knowsClose));
         } else if (address == null || !address.isOpen()) {
             if (kind == Messages.STATELESS) {
                 keep(new Early(name, in.string()));
+            } else if (!hasCarriedAToken && asksForADocument(message)) {
+                return open(name, opened -> {
+                    opened.authenticateUnasked();
+                    opened.receive(kind, in);
+                });
             }
             return null;
         } else if (kind == Messages.CLOSE) {
@@ -131,7 +161,9 @@ final class HocuspocusSocket {
         return taken;
     }
 
-    private Task authenticate(Address address, String token) {
+    private Task open(String name, Consumer<Address> authentication) {
+        Address known = addresses.get(name);
+        Address address = known == null ? new Address(name) : known;
         List<Early> texts = takeEarly(address.name);
         int limit = editors.rooms.limits.documentsPerSocket();
         if (!address.isOpen()) {
@@ -146,7 +178,7 @@ final class HocuspocusSocket {
             address.hasLeft = false;
         }
         return new Task(address.queue, true, () -> {
-            address.authenticate(token.isEmpty() ? handshake.parameter("token").orElse("") : token);
+            authentication.accept(address);
             for (Early message : texts) {
                 address.receive(
                         Messages.STATELESS,
@@ -172,6 +204,12 @@ final class HocuspocusSocket {
         /* Only the queue writes this. A token that follows a refusal or a close replaces it. */
         private volatile @Nullable DocumentConnection document;
 
+        /* Whether the provider is known to be of version 3 or later. Version 2 throws an exception for the message that closes a document. */
+        private volatile boolean knowsClose;
+
+        /* whether the present document was granted */
+        private volatile boolean isGranted;
+
         Address(String name) {
             this.name = name;
             this.prefix = new ByteOutput().string(name).toBytes();
@@ -189,7 +227,20 @@ final class HocuspocusSocket {
             return present != null && present.mayWrite();
         }
 
-        void authenticate(String token) {
+        void authenticate(String token, boolean providerKnowsClose) {
+            knowsClose = providerKnowsClose;
+            openDocument().authenticate(token.isEmpty() ? tokenOfTheAddress() : token);
+        }
+
+        void authenticateUnasked() {
+            openDocument().authenticateUnasked(tokenOfTheAddress());
+        }
+
+        private String tokenOfTheAddress() {
+            return handshake.parameter("token").orElse("");
+        }
+
+        private DocumentConnection openDocument() {
             DocumentConnection present = document;
             if (present == null || present.isClosed()) {
                 int end = name.indexOf('\0');
@@ -197,7 +248,7 @@ final class HocuspocusSocket {
                         editors, end < 0 ? name : name.substring(0, end), handshake, Protocol.HOCUSPOCUS, this, queue);
                 document = present;
             }
-            present.authenticate(token);
+            return present;
         }
 
         void receive(long kind, ByteInput in) {
@@ -231,6 +282,7 @@ final class HocuspocusSocket {
 
         @Override
         public void granted(YAccess access) {
+            isGranted = true;
             admitted.run();
             sendAuthentication(GRANTED, access == YAccess.WRITE ? "read-write" : "readonly");
         }
@@ -248,17 +300,25 @@ final class HocuspocusSocket {
                     .toBytes());
         }
 
-        /* A provider never opens a closed document again by itself. So a failure that may pass closes the whole socket. */
+        /*
+         * A provider never opens a closed document again by itself. So a failure that may pass closes the whole socket. Version 2 hears a reason
+         * only in a refusal, after which it ignores the messages for that document.
+         */
         @Override
         public void close(int code, String reason) {
             if (code == YSession.FAILED || code == YSession.RECONNECT) {
                 connection.close(code, reason);
                 return;
             }
-            if (code == YSession.FORBIDDEN) {
+            boolean wasGranted = isGranted;
+            isGranted = false;
+            boolean isRefusal = code == YSession.FORBIDDEN || !knowsClose;
+            if (isRefusal) {
                 sendAuthentication(REFUSED, reason);
             }
-            send(new ByteOutput().octet(Messages.CLOSE).string(reason).toBytes());
+            if (wasGranted || !isRefusal) {
+                send(new ByteOutput().octet(Messages.CLOSE).string(reason).toBytes());
+            }
         }
     }
 }

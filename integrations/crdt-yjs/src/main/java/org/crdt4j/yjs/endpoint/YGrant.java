@@ -9,14 +9,16 @@ import org.jspecify.annotations.Nullable;
 /** The answer to a {@link YRequest}: who the user is, and what the user may do with the document. Immutable. */
 public final class YGrant {
 
-    private static final YGrant NONE = new YGrant(YAccess.NONE, "", null);
+    private static final YGrant NONE = none("no access to this document");
     private static final Duration DECADE = Duration.ofDays(3_650);
 
     private final YAccess access;
     private final String user;
     private final @Nullable Duration validity;
+    private final String reason;
 
-    private YGrant(YAccess access, String user, @Nullable Duration validity) {
+    private YGrant(YAccess access, String user, @Nullable Duration validity, String reason) {
+        this.reason = Objects.requireNonNull(reason, "reason");
         this.access = access;
         this.user = Objects.requireNonNull(user, "user");
         this.validity = validity;
@@ -28,12 +30,12 @@ public final class YGrant {
      * @param user the author of the edits in the history of the space
      */
     public static YGrant write(String user) {
-        return new YGrant(YAccess.WRITE, user, null);
+        return new YGrant(YAccess.WRITE, user, null, "");
     }
 
     /** Lets a user read, and be seen by the others. */
     public static YGrant read(String user) {
-        return new YGrant(YAccess.READ, user, null);
+        return new YGrant(YAccess.READ, user, null, "");
     }
 
     /** Refuses the request. */
@@ -42,15 +44,27 @@ public final class YGrant {
     }
 
     /**
+     * Refuses the request, and tells the page why.
+     *
+     * @param reason Hocuspocus passes it to {@code onAuthenticationFailed}; y-websocket gets its first 120 bytes in the event
+     *     {@code connection-close}
+     */
+    public static YGrant none(String reason) {
+        return new YGrant(YAccess.NONE, "", null, reason);
+    }
+
+    /**
      * Returns a grant that ends, as a token does. A Hocuspocus provider is asked for a new token shortly before; y-websocket has to reconnect.
      *
      * @param time how long it lasts; zero or less refuses the request
      */
     public YGrant validFor(Duration time) {
-        if (time.isNegative() || time.isZero()) {
+        if (access == YAccess.NONE) {
+            return this;
+        } else if (time.isNegative() || time.isZero()) {
             return NONE;
         }
-        return new YGrant(access, user, time.compareTo(DECADE) > 0 ? DECADE : time);
+        return new YGrant(access, user, time.compareTo(DECADE) > 0 ? DECADE : time, reason);
     }
 
     /** {@return what the user may do} */
@@ -61,6 +75,11 @@ public final class YGrant {
     /** {@return the name of the user} */
     public String user() {
         return user;
+    }
+
+    /** {@return why the request is refused; empty if it is granted} */
+    public String reason() {
+        return reason;
     }
 
     @Nullable

@@ -178,6 +178,7 @@ public final class YSession implements AutoCloseable {
         }
     }
 
+    /* Applications send kinds of their own, which the server of y-websocket ignores too. */
     private void take(long kind, ByteInput in) {
         if (kind == Messages.SYNC) {
             sync(in.number(), in.octets());
@@ -186,8 +187,6 @@ public final class YSession implements AutoCloseable {
         } else if (kind == Messages.ASK_PRESENCE) {
             Map<Long, ClientState> all = room.presence();
             sender.sendWithBacklog(false, backlog -> backlog.addPresence(all));
-        } else {
-            throw ByteInput.corrupt("a message of the unknown kind " + kind);
         }
     }
 

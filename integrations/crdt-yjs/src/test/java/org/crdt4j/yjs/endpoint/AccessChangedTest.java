@@ -81,9 +81,7 @@ final class AccessChangedTest {
         done(CompletableFuture.runAsync(editors::accessChanged, threads));
         earlier.complete(YGrant.write("ann"));
 
-        assertEquals(
-                List.of("no access to this document", "closed: no access to this document"),
-                done(done(ann)).read().events);
+        assertEquals(List.of("no access to this document"), done(done(ann)).read().events);
         assertEquals(0, editors.sessions("notes"));
     }
 

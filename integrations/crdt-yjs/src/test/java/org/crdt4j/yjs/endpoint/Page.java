@@ -77,7 +77,11 @@ final class Page implements SocketConnection {
     }
 
     void sendToken() {
-        session.receive(message(Messages.AUTHENTICATION).octet(0).string(token).toBytes());
+        session.receive(message(Messages.AUTHENTICATION)
+                .octet(0)
+                .string(token)
+                .string("4.8.0")
+                .toBytes());
     }
 
     private ByteOutput message(int kind) {

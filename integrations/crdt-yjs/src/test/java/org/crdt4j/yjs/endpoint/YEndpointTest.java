@@ -150,7 +150,7 @@ final class YEndpointTest {
         Browser ann = open(YAccess.WRITE);
         ann.type("Hello");
         assertCloses(YSession.INVALID, new byte[] {0, 2, 3, (byte) 200, 1, 1});
-        assertCloses(YSession.INVALID, new byte[] {9});
+        assertCloses(YSession.INVALID, new byte[] {0, 9, 0});
         assertCloses(YSession.INVALID, new byte[0]);
         assertCloses(YSession.INVALID, presence(7, "{\"name\""));
         assertCloses(YSession.TOO_LARGE, new byte[20_000]);
