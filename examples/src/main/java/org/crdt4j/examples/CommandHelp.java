@@ -20,7 +20,8 @@ final class CommandHelp {
     private static final String FILES = """
 
         The input is UTF-8, or UTF-16 with a byte-order mark. Fields are separated by commas, semicolons or tabs; a first line such as
-        sep=; and decimal commas are accepted. Other columns are ignored. A bad or ambiguous value is refused with its line number.
+        sep=; and decimal commas are accepted. Titles and comments may stand above the header. Names of columns may have capitals and
+        spaces, as in Stock Delta. Other columns are ignored. A bad or ambiguous value is refused with its line number.
         The tables are copied from sites/ only if all sites agree. Text that a spreadsheet would execute gets a leading apostrophe.
         Exit codes: 0 success; 1 the results differ, or a process failed; 2 wrong usage or an unusable file.
         """;
@@ -29,6 +30,8 @@ final class CommandHelp {
           --no-oversell     a region sells only units it has rights for, so no stock falls below zero
           --reservations    sales are reservations; a reservation that cannot be met gets a compensation
 
+        ts is a date with an optional time, such as 2010-12-01T08:26:00, 01.12.2010 8:26 or 1 Dec 2010. A date like 01/12/2010 is
+        read if another date in the file shows whether the day or the month comes first.
         stock_delta is in units, and negative for a sale. The opening stock is computed from the file. Tables:
           stock.csv         sku,stock_delta
           region_pn.csv     sku,region,p_units_in,n_units_out; region is the country of the customer

@@ -14,12 +14,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -29,13 +27,11 @@ import java.util.zip.ZipException;
 
 /**
  * Reads a CSV file, plain or gzipped, with a header line and at least the requested columns. Variants that spreadsheets write are accepted:
- * semicolons or tabs, a first line that names the separator, UTF-16 with a byte-order mark, empty rows, capitals in the header, and spaces
- * around values. Ambiguous values are refused with their line.
+ * semicolons or tabs, a first line that names the separator, UTF-16 with a byte-order mark, titles and comments above the
+ * header, empty rows, capitals and spaces in the names of columns, and spaces around values. Ambiguous values are refused with their line.
  */
 public final class CsvInput {
 
-    private static final int BYTE_ORDER_MARK = 0xfeff;
-    private static final char NO_BREAK_SPACE = '\u00a0';
     private static final int LONGEST_QUOTE = 40;
     private static final Pattern WHOLE = Pattern.compile("([+-]?[0-9]+)(?:[.](0+))?");
     private static final Pattern SCIENTIFIC = Pattern.compile("[+-]?[0-9]([.][0-9]{1,30})?[Ee][+-]?[0-9]{1,2}");
@@ -46,14 +42,16 @@ public final class CsvInput {
     /** Whether numbers may have decimal commas; true if fields are not separated by commas. */
     private final boolean hasDecimalCommas;
 
+    private final Header header;
     private final int linesBefore;
     private final Map<String, Integer> columns = new HashMap<>();
     private final Map<String, String> words = new HashMap<>();
 
-    private CsvInput(String name, char separator, int linesBefore) {
+    private CsvInput(String name, Header header, boolean declaresSeparator) {
         this.name = name;
-        hasDecimalCommas = separator != ',';
-        this.linesBefore = linesBefore;
+        this.header = header;
+        hasDecimalCommas = header.separator() != ',';
+        linesBefore = header.linesAbove().size() + (declaresSeparator ? 1 : 0);
     }
 
     /**
@@ -93,10 +91,10 @@ public final class CsvInput {
         try {
             BufferedReader reader = CsvText.open(in, name);
             OptionalInt declared = CsvText.declaredSeparator(reader);
-            char separator = declared.isPresent() ? (char) declared.getAsInt() : CsvText.separator(reader);
-            CsvReader.CsvReaderBuilder csv = CsvReader.builder().fieldSeparator(separator);
+            Header header = Header.find(reader, declared, List.of(columns));
+            CsvReader.CsvReaderBuilder csv = CsvReader.builder().fieldSeparator(header.separator());
             csv.allowMissingFields(true).allowExtraFields(true); // checked below, where the message can name the line
-            return new CsvInput(name, separator, declared.isPresent() ? 1 : 0)
+            return new CsvInput(name, header, declared.isPresent())
                     .rows(csv.ofCsvRecord(reader).iterator(), columns);
         } catch (CharacterCodingException e) {
             throw new InputException(name + ": is not UTF-8 text");
@@ -114,7 +112,8 @@ public final class CsvInput {
             int width = readHeader(records.next(), wanted);
             while (records.hasNext()) {
                 CsvRecord record = records.next();
-                if (record.getFields().stream().allMatch(field -> tidy(field).isEmpty())) {
+                if (record.getFields().stream()
+                        .allMatch(field -> CsvText.tidy(field).isEmpty())) {
                     continue;
                 }
                 Row row = new Row(this, record.getStartingLineNumber() + linesBefore, record.getFields());
@@ -143,40 +142,27 @@ public final class CsvInput {
         return reason.lines().findFirst().orElse("");
     }
 
-    private int readHeader(CsvRecord header, String[] wanted) throws InputException {
-        List<String> names = new ArrayList<>(header.getFields());
-        String first = names.get(0);
-        if (!first.isEmpty() && first.charAt(0) == BYTE_ORDER_MARK) {
-            names.set(0, first.substring(1));
-        }
-        names.replaceAll(column -> tidy(column).toLowerCase(Locale.ROOT));
+    private int readHeader(CsvRecord record, String[] wanted) throws InputException, IOException {
+        List<String> keys = record.getFields().stream().map(Header::key).toList();
         for (String column : wanted) {
-            int index = names.indexOf(column);
+            int index = keys.indexOf(Header.key(column));
             if (index < 0) {
-                throw new InputException(name + ": has no column " + column
-                        + " in its first line, which must be the header; it begins with "
-                        + Row.shown(String.join(", ", names)));
+                throw new InputException(
+                        name + ": has no column " + column + " in its header, line " + (linesBefore + 1)
+                                + ", which begins with " + Row.shown(String.join(", ", record.getFields())));
             }
-            if (index != names.lastIndexOf(column)) {
+            if (index != keys.lastIndexOf(Header.key(column))) {
                 throw new InputException(name + ": has two columns " + column);
             }
             columns.put(column, index);
         }
-        return names.size();
-    }
-
-    /** Removes spaces around a text and normalises its letters and spaces, so that equal words have equal characters. */
-    private static String tidy(String text) {
-        String plain = Normalizer.normalize(text, Normalizer.Form.NFC).replace(NO_BREAK_SPACE, ' ');
-        int from = 0;
-        int to = plain.length();
-        while (from < to && plain.charAt(from) == ' ') {
-            from++;
+        OptionalInt above = header.rowAbove(keys.size());
+        if (above.isPresent()) {
+            int line = linesBefore - header.linesAbove().size() + above.getAsInt();
+            throw new InputException(name + ", line " + line + ": looks like a row, but stands above the header;"
+                    + " move it down, or begin it with #");
         }
-        while (from < to && plain.charAt(to - 1) == ' ') {
-            to--;
-        }
-        return plain.substring(from, to);
+        return keys.size();
     }
 
     /** A row of the file. */
@@ -198,7 +184,7 @@ public final class CsvInput {
          * @return the text, possibly empty
          */
         public String text(String column) {
-            return tidy(fields.get(Objects.requireNonNull(file.columns.get(column), column)));
+            return CsvText.tidy(fields.get(Objects.requireNonNull(file.columns.get(column), column)));
         }
 
         /**

@@ -8,19 +8,19 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/** Decodes the text of a CSV file: detects compression, encoding and separator. */
+/** Decodes the text of a CSV file: detects compression, encoding and a declared separator. */
 final class CsvText {
 
     private static final int GZIP_MAGIC = 0x8b1f;
     private static final int BYTE_ORDER_MARK = 0xfeff;
     private static final int SWAPPED_BYTE_ORDER_MARK = 0xfffe;
-    private static final String SEPARATORS = ",;\t";
-    private static final int LONGEST_HEADER = 8_192;
+    private static final char NO_BREAK_SPACE = '\u00a0';
     private static final int LONGEST_DECLARATION = 16;
     private static final Pattern DECLARATION =
             Pattern.compile("\\ufeff?\"?sep=([^\\r\\n])\"?(?=[\\r\\n])", Pattern.CASE_INSENSITIVE);
@@ -74,25 +74,17 @@ final class CsvText {
         return OptionalInt.of(declaration.group(1).charAt(0));
     }
 
-    /** Detects the separator: the one that occurs most often in the first line. The reader does not move. */
-    static char separator(BufferedReader reader) throws IOException {
-        int[] counts = new int[SEPARATORS.length()];
-        reader.mark(LONGEST_HEADER);
-        for (int length = 1; length < LONGEST_HEADER; length++) {
-            int character = reader.read();
-            if (character < 0 || character == '\n' || character == '\r') {
-                break;
-            }
-            int known = SEPARATORS.indexOf(character);
-            if (known >= 0) {
-                counts[known]++;
-            }
+    /** Removes spaces around a text and normalises its letters and spaces, so that equal words have equal characters. */
+    static String tidy(String text) {
+        String plain = Normalizer.normalize(text, Normalizer.Form.NFC).replace(NO_BREAK_SPACE, ' ');
+        int from = 0;
+        int to = plain.length();
+        while (from < to && plain.charAt(from) == ' ') {
+            from++;
         }
-        reader.reset();
-        int best = 0;
-        for (int index = 1; index < counts.length; index++) {
-            best = counts[index] > counts[best] ? index : best;
+        while (from < to && plain.charAt(to - 1) == ' ') {
+            to--;
         }
-        return SEPARATORS.charAt(best);
+        return plain.substring(from, to);
     }
 }

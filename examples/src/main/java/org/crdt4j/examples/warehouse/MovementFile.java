@@ -4,14 +4,12 @@ package org.crdt4j.examples.warehouse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.crdt4j.examples.input.CsvInput;
 import org.crdt4j.examples.input.InputException;
+import org.crdt4j.examples.input.TimeColumn;
 
 /**
  * Recorded stock movements: a {@linkplain CsvInput CSV file} with at least the columns {@code sku}, {@code region} (the customer's
@@ -20,7 +18,6 @@ import org.crdt4j.examples.input.InputException;
 public final class MovementFile {
 
     private static final String[] COLUMNS = {"sku", "region", "stock_delta", "ts"};
-    private static final Pattern SLASHES = Pattern.compile("^([0-9]{4})/([0-9]{2})/([0-9]{2})");
     private static final long MAX_UNITS = 1_000_000_000_000L;
 
     private MovementFile() {}
@@ -50,21 +47,15 @@ public final class MovementFile {
 
     private static List<Movement> movements(List<CsvInput.Row> rows) throws InputException {
         List<Movement> movements = new ArrayList<>(rows.size());
+        TimeColumn times = new TimeColumn(rows, "ts");
         for (CsvInput.Row row : rows) {
             movements.add(new Movement(
-                    row.word("sku"), row.word("region"), row.number("stock_delta", -MAX_UNITS, MAX_UNITS), time(row)));
+                    row.word("sku"),
+                    row.word("region"),
+                    row.number("stock_delta", -MAX_UNITS, MAX_UNITS),
+                    times.of(row)));
         }
         movements.sort(Comparator.comparing(Movement::at));
         return movements;
-    }
-
-    private static LocalDateTime time(CsvInput.Row row) throws InputException {
-        String text = row.text("ts");
-        try {
-            return LocalDateTime.parse(
-                    SLASHES.matcher(text).replaceFirst("$1-$2-$3").replace(' ', 'T'));
-        } catch (DateTimeParseException e) {
-            throw row.complaint("ts is not a time like 2010-12-01T08:26:00: " + CsvInput.Row.shown(text));
-        }
     }
 }

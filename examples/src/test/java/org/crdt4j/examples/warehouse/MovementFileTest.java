@@ -114,6 +114,9 @@ class MovementFileTest {
                 "sku\tregion\tstock_delta\tts\nS\tCura\u00e7ao\t4\t2011-01-10 10:36:00\n",
                 "sku;region;stock_delta;ts\nS;Cura\u00e7ao;4,0;2011/01/10 10:36:00\n",
                 "sku,region,stock_delta,ts\nS,Cura\u00e7ao,4.0,2011/01/10 10:36\n",
+                "Stock report, \"final\" version\n\nSKU;Region;Stock Delta;TS\nS;Cura\u00e7ao;4;10.01.2011 10:36\n",
+                "Stock,,,\r\n# by sku, region, day, hour\r\nsku,region,stock-delta,ts\r\nS,Cura\u00e7ao,4,10 Jan 2011 10:36:00\r\n",
+                "\"Sku\",Region,StockDelta,ts\nS,Cura\u00e7ao,4,\"January 10, 2011 10:36 AM\"\n",
                 "SKU, Region ,stock_delta,ts\nS, Cura\u00e7ao, 4, 2011-01-10 10:36:00\n",
                 "sku,region,stock_delta,ts\n   \nS,Curac\u0327ao\u00a0,4,2011-01-10T10:36:00\n,,,\n"
             })
@@ -134,6 +137,45 @@ class MovementFileTest {
             """);
         assertEquals(
                 List.of("A", "C", "B"), movements.stream().map(Movement::sku).toList());
+    }
+
+    @Test
+    void linesAboveTheHeader_count_andMustNotBeData() throws Exception {
+        String header = "sku,region,stock_delta,ts\n";
+        assertEquals(", line 5: has 1 fields instead of 4", complaint("sep=,\nTitle\n\n" + header + "S\n"));
+        assertEquals(
+                ", line 2: looks like a row, but stands above the header; move it down, or begin it with #",
+                complaint("Title\nS,EIRE,1,2011-01-10\n" + header + "T,EIRE,1,2011-01-10\n"));
+    }
+
+    private static String withTimes(String... times) {
+        StringBuilder content = new StringBuilder("sku,region,stock_delta,ts\n");
+        Arrays.stream(times)
+                .forEach(time -> content.append("S,EIRE,1,").append(time).append('\n'));
+        return content.toString();
+    }
+
+    @Test
+    void dateWithoutATime_isMidnight() throws Exception {
+        assertEquals(
+                read(withTimes("2010-12-01T00:00", "2010-12-01T00:00")), read(withTimes("01.12.2010", "1 Dec 2010")));
+    }
+
+    @Test
+    void datesWithSlashes_areRead_onlyIfTheColumnShowsTheirOrder() throws Exception {
+        List<Movement> expected = read(withTimes("2010-12-01T20:26", "2010-12-13"));
+        assertEquals(expected, read(withTimes("01/12/2010 20:26", "13/12/2010")));
+        assertEquals(expected, read(withTimes("12/1/2010 8:26 PM", "12/13/2010")));
+        String ambiguous = ": ts is ambiguous; the dates do not show whether the day or the month comes first: ";
+        assertTrue(complaint(withTimes("01/12/2010", "02/12/2010")).startsWith(", line 2" + ambiguous));
+        assertTrue(complaint(withTimes("13/12/2010", "12/13/2010")).startsWith(", line 3" + ambiguous));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"31.02.2011", "01.12.10", "2010-12-01T25:00", "2010-12-01T08:26+01:00", "1 Dec 2010 13:00 PM"})
+    void impossibleOrIncompleteTimes_areRefused(String time) throws Exception {
+        assertTrue(complaint(withTimes(time)).startsWith(", line 2: ts is not a time like"));
     }
 
     @Test
@@ -200,7 +242,7 @@ class MovementFileTest {
     @Test
     void missingColumn_isNamed() throws Exception {
         assertEquals(
-                ": has no column stock_delta in its first line, which must be the header; it begins with \"sku, region, ts\"",
+                ": has no column stock_delta in its header, line 1, which begins with \"sku, region, ts\"",
                 complaint("sku,region,ts\n"));
         assertEquals(": has two columns ts", complaint("sku,region,ts,stock_delta,TS\n"));
     }
