@@ -18,6 +18,7 @@ final class SnippetsTest {
 
     private static final List<Path> SOURCES = List.of(
             Path.of("src/test/java/org/crdt4j/examples/snippets"),
+            Path.of("src/test/java/org/crdt4j/examples/snippets/programs"),
             Path.of("../integrations/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"),
             Path.of("../integrations/crdt4j-spring-boot-starter/src/test-support/java/org/crdt4j/spring/shop"));
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
@@ -50,7 +51,7 @@ final class SnippetsTest {
         for (Path directory : SOURCES) {
             try (Stream<Path> sources = Files.list(directory)) {
                 for (Path source : sources.sorted().toList()) {
-                    if (!source.endsWith("package-info.java")) {
+                    if (Files.isRegularFile(source) && !source.endsWith("package-info.java")) {
                         snippets.read(String.valueOf(source.getFileName()), Files.readAllLines(source));
                     }
                 }

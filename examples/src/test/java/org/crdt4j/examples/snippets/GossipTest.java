@@ -54,7 +54,6 @@ final class GossipTest {
     }
 
     private static void showRow() throws Exception {
-        // snippet: gossip-row
         try (Replica dublin = Replica.builder("dublin").open();
                 Replica madrid = Replica.builder("madrid").open();
                 Replica oslo = Replica.builder("oslo").open();
@@ -74,7 +73,6 @@ final class GossipTest {
             System.out.println(heard.get(30, TimeUnit.SECONDS)); // [new]
             System.out.println(last.awaitPeers(2, Duration.ofSeconds(30))); // true: Oslo has found Dublin
         }
-        // end
     }
 
     @Test

@@ -23,14 +23,11 @@ final class HistoryTest {
     @Test
     void namedVersion_isComparedRestoredAndErased(@TempDir Path directory) {
         Store store = JdbcStore.file(directory.resolve("plans.db"));
-        // snippet: history-open
         Spaces spaces = Spaces.builder("ann").store(store).keepHistory().open();
         Space plan = spaces.space("plan/2026");
         SpaceHistory history = plan.history();
-        // end
         try (spaces) {
             history.label("empty");
-            // snippet: history-versions
             plan.text("title").append("Open a shop");
             history.label("approved");
             plan.text("title").append(" on Mars");
@@ -38,7 +35,6 @@ final class HistoryTest {
             PastSpace approved = history.at("approved");
             String title = approved.text("title").toString(); // Open a shop
             List<ObjectChange<?>> since = approved.changesUntil(history.latest());
-            // end
             assertEquals("Open a shop", title);
             assertEquals(
                     new TextChange(List.of(new TextChange.Splice(11, 0, " on Mars"))),

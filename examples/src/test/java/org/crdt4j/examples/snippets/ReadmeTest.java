@@ -27,14 +27,12 @@ final class ReadmeTest {
     }
 
     private static void showListen(Replica replica) {
-        // snippet: listen
         ReplicatedSet<String> tags = replica.set("tags");
         tags.onChange(
                 now -> System.out.println("at first " + now), // at first []
                 change -> System.out.println(change.change()));
         tags.add("new"); // SetChange[added=[new], removed=[]]
         tags.remove("new"); // SetChange[added=[], removed=[new]]
-        // end
     }
 
     @Test
@@ -60,13 +58,11 @@ final class ReadmeTest {
     }
 
     private static void showTogether(Replica replica) {
-        // snippet: together
         replica.update(tx -> {
             tx.counter("stock").decrement();
             tx.<String>set("orders").add("o-17");
         });
         System.out.println(replica.counter("stock").value()); // -1
         System.out.println(replica.set("orders").snapshot()); // [o-17]
-        // end
     }
 }

@@ -29,13 +29,11 @@ final class SpacesTest {
     @Test
     void cart_isInTheFileAfterClosing(@TempDir Path directory) {
         Path file = directory.resolve("shop.db");
-        // snippet: spaces-open
         Store store = JdbcStore.file(file); // or JdbcStore.of(dataSource).createSchema()
         try (Spaces spaces = Spaces.builder("shop-1").store(store).open()) {
             Space ann = spaces.space("user/ann"); // loaded on use, unloaded when idle
             ann.<String>set("cart").add("milk"); // the same handles as a Replica's
         }
-        // end
         try (Spaces again = Spaces.builder("shop-1").store(JdbcStore.file(file)).open()) {
             assertEquals(Set.of("milk"), again.space("user/ann").set("cart").snapshot());
         }

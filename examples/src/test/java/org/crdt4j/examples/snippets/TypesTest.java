@@ -101,14 +101,12 @@ final class TypesTest {
 
     @Test
     void timeToLive() {
-        // snippet: time-to-live
         Replica shop = Replica.builder("shop")
                 .timeToLive("cart/", Duration.ofDays(30))
                 .timeToLive("rate/", Duration.ofMinutes(2))
                 .open();
         shop.counterMap("cart/ann").increment("tea", 2); // deleted 30 days after its last change
         shop.expiringMap("online").put("ann", "here", Duration.ofSeconds(30)); // removed unless it is renewed
-        // end
         shop.expire();
         assertEquals(Set.of("cart/ann", "online"), shop.names());
     }

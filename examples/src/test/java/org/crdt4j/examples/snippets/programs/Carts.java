@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets.programs;
+
+// snippet: time-to-live
+import java.time.Duration;
+import org.crdt4j.replica.Replica;
+
+public class Carts {
+    public static void main(String[] arguments) {
+        try (Replica shop =
+                Replica.builder("shop").timeToLive("cart/", Duration.ofDays(30)).open()) {
+            // The cart is deleted 30 days after its last change.
+            shop.counterMap("cart/ann").increment("tea", 2);
+            // The entry is removed after 10 minutes, unless it is renewed.
+            shop.expiringMap("online").put("ann", "here", Duration.ofMinutes(10));
+
+            shop.expire(); // removes what is due; a node or a space calls this by itself
+            System.out.println(shop.names().size() + " objects"); // prints 2 objects
+        }
+    }
+}
+// end

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets.programs;
+
+// snippet: durable
+import java.nio.file.Path;
+import org.crdt4j.net.storage.DurableStorage;
+import org.crdt4j.replica.Replica;
+
+public class Visits {
+    public static void main(String[] arguments) {
+        Path directory = Path.of(arguments[0], "eu"); // the argument is a directory
+        try (Replica replica =
+                Replica.builder("eu").storage(DurableStorage.open(directory)).open()) {
+            replica.counter("visits").increment();
+        }
+        try (Replica replica =
+                Replica.builder("eu").storage(DurableStorage.open(directory)).open()) {
+            System.out.println(replica.counter("visits").value()); // prints 1
+        }
+    }
+}
+// end
