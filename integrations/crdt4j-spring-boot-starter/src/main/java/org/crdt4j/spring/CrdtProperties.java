@@ -142,11 +142,15 @@ record CrdtProperties(
      * @param path Path at which editors connect, such as /documents. Needs crdt-yjs and an EditorAccess bean.
      * @param origins Pages of other hosts that may connect, such as https://app.example.com.
      * @param keepDeleted Whether documents keep their deleted content, so that browsers can open their snapshots.
+     * @param quietPeriod How long a document has to stay unchanged before the EditorChanges beans get it.
+     * @param longestWait Time after which these beans get a document that keeps changing.
      */
     record Editors(
             @Nullable String path,
             @DefaultValue List<String> origins,
-            @DefaultValue("false") boolean keepDeleted) {}
+            @DefaultValue("false") boolean keepDeleted,
+            @DefaultValue("2s") Duration quietPeriod,
+            @DefaultValue("10s") Duration longestWait) {}
 
     /**
      * The cache manager.

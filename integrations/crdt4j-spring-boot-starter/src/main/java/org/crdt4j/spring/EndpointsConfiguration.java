@@ -12,6 +12,7 @@ import org.crdt4j.spaces.sync.UploadRule;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -63,8 +64,14 @@ class EndpointsConfiguration {
         }
 
         @Bean
+        EditorHooks crdt4jEditorHooks(ListableBeanFactory beans) {
+            return new EditorHooks(beans);
+        }
+
+        @Bean
         @ConditionalOnMissingBean
         YEditors crdt4jEditors(
+                EditorHooks hooks,
                 ObjectProvider<Spaces> spaces,
                 ObjectProvider<Replica> replica,
                 ObjectProvider<EditorAccess> access,
@@ -78,7 +85,9 @@ class EndpointsConfiguration {
             if (properties.editors().keepDeleted()) {
                 builder.keepDeleted();
             }
-            return builder.access(rules::grant).build();
+            builder.quietPeriod(
+                    properties.editors().quietPeriod(), properties.editors().longestWait());
+            return hooks.addTo(builder).access(rules::grant).build();
         }
     }
 

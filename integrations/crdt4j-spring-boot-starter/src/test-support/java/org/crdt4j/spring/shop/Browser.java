@@ -58,6 +58,10 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
         send(2, document.encode());
     }
 
+    void sendCustom(int kind) {
+        socket.sendBinary(ByteBuffer.wrap(new byte[] {(byte) kind}), true).join();
+    }
+
     private void send(int step, byte[] content) {
         ByteBuffer message = ByteBuffer.allocate(content.length + 3);
         message.put(new byte[] {0, (byte) step, (byte) content.length}).put(content);
