@@ -151,6 +151,12 @@ public final class Seats {
             return loaded.confirmation();
         }
 
+        /** Waits for the {@link #confirmation}, and throws if it fails or takes longer than the patience of the spaces. */
+        @InternalApi
+        public void awaitConfirmation() {
+            host.await(confirmation());
+        }
+
         /** Lets the space be unloaded within a second, unless it is used otherwise. */
         @Override
         public void close() {

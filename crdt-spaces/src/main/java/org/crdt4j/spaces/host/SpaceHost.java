@@ -136,6 +136,11 @@ public final class SpaceHost implements Archive.Host {
         return spaces.hasRoomFor(loaded);
     }
 
+    /** Waits for a confirmation, and throws if it fails or takes longer than the patience. */
+    public void await(CompletableFuture<Void> confirmation) {
+        spaces.await(confirmation);
+    }
+
     /** Runs code of the application, and returns a future that completes when the store has its changes. */
     public CompletableFuture<Void> confirm(String space, Runnable changes) {
         return spaces.confirm(space, Objects.requireNonNull(changes, "changes"));

@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.YDocument;
 
 /** The documents of {@link YEditors}, by the names that pages use. Thread-safe. */
 interface DocumentSource {
@@ -16,6 +17,15 @@ interface DocumentSource {
 
     /** Sends a stateless message to the other processes, if that is possible. */
     default void broadcast(String name, String text) {}
+
+    /** Returns all that is stored of a document as one update; empty if it does not exist. */
+    default Optional<byte[]> stored(String name) {
+        return document(name).read(DocumentSource::encodeIfWritten);
+    }
+
+    static Optional<byte[]> encodeIfWritten(YDocument document) {
+        return FirstContent.isUnwritten(document) ? Optional.empty() : Optional.of(document.encode());
+    }
 
     /** Starts the hooks that need a store. The builder lets only spaces have them. */
     default void start(Hooks.Settings hooks, Executor threads, Consumer<String> accessChanged) {}

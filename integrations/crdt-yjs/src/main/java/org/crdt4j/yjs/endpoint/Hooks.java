@@ -49,9 +49,6 @@ final class Hooks {
         Duration quiet = Duration.ofSeconds(2);
         Duration longestWait = Duration.ofSeconds(10);
 
-        /* When the calls of a process that has vanished are repeated by another. */
-        Duration takeover = Duration.ofSeconds(30);
-
         boolean needsSpaces() {
             return firstContent != null || onChanged != null;
         }

@@ -2,8 +2,10 @@
 package org.crdt4j.yjs.endpoint;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -14,12 +16,16 @@ import org.crdt4j.spaces.Seats;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
 import org.jspecify.annotations.Nullable;
 
 /** Documents as spaces, and the signals between the processes that have them open. */
 final class SpaceSource implements DocumentSource {
+
+    /* After this time, the calls of a process that has vanished are repeated by another. */
+    private static final Duration TAKEOVER = Duration.ofSeconds(30);
 
     /* A signal has to name a space, also if it is about many. */
     private static final String ALL_DOCUMENTS = "editors";
@@ -52,9 +58,33 @@ final class SpaceSource implements DocumentSource {
         if (hooks.firstContent != null) {
             firstContent = new FirstContent(hooks.firstContent, rooms, threads);
         }
-        if (hooks.onChanged != null) {
-            follower = new ChangedDocuments(seats, prefix, hooks.onChanged)
-                    .follow(hooks.quiet, hooks.longestWait, hooks.takeover);
+        Consumer<? super YChangedDocument> onChanged = hooks.onChanged;
+        if (onChanged != null) {
+            follower = seats.follow(
+                    new QuietFollower.Plan("editors:" + prefix, prefix, hooks.quiet, hooks.longestWait, TAKEOVER),
+                    (space, authors) -> report(space.substring(prefix.length()), authors, onChanged));
+        }
+    }
+
+    private void report(String name, Set<String> authors, Consumer<? super YChangedDocument> hook) {
+        if (!name.isEmpty()) {
+            YDocument copy = new YDocument();
+            stored(name).ifPresent(copy::apply);
+            hook.accept(new YChangedDocument(name, copy, authors));
+        }
+    }
+
+    /* Nobody may see an edit that is dropped later, so this waits for the commit of what it has read. */
+    @Override
+    public Optional<byte[]> stored(String name) {
+        try (Seats.Seat seat = seats.take(prefix + name)) {
+            if (!seat.isWhole()) {
+                throw new CorruptDataException("the document has a stored change that this process cannot apply");
+            }
+            Optional<byte[]> update =
+                    ReplicatedYDocument.of(seat.replica(), SpaceBackend.OBJECT).read(DocumentSource::encodeIfWritten);
+            seat.awaitConfirmation();
+            return update;
         }
     }
 

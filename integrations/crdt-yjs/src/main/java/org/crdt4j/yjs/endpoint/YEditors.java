@@ -106,6 +106,16 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         return rooms.configured(source.document(checkName(name)));
     }
 
+    /**
+     * Returns all that is stored of a document as one update, with the edits of other processes; empty if it does not exist.
+     *
+     * @throws IllegalArgumentException if no document can have that name
+     */
+    @InternalApi
+    public Optional<byte[]> stored(String name) {
+        return source.stored(checkName(name));
+    }
+
     /** Returns how many editors have a document open at this process. */
     public int sessions(String document) {
         return rooms.sessions(document);
