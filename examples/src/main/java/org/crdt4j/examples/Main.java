@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.crdt4j.examples.inspect.InspectCommand;
 import org.crdt4j.examples.maelstrom.MaelstromCommand;
+import org.crdt4j.examples.serve.ExportCommand;
 import org.crdt4j.examples.serve.ImportCommand;
 import org.crdt4j.examples.serve.ServeCommand;
 import org.crdt4j.examples.shell.NodeCommand;
@@ -48,6 +49,12 @@ public final class Main {
                     ImportCommand.USAGE,
                     "bring in the documents of another Yjs server",
                     ImportCommand::run),
+            new Command(
+                    "export",
+                    "editors --to URL|DIR [...]",
+                    ExportCommand.USAGE,
+                    "write the documents for another Yjs server",
+                    ExportCommand::run),
             new Command("repair", "DIR", "recover the intact part of a damaged storage", RepairCommand::run),
             new Command("maelstrom", "WORKLOAD", "a node for the test workbench Maelstrom", MaelstromCommand::run),
             new Command("bench", "[--quick] [...]", "run the benchmarks; see crdt bench --help", Main::bench));

@@ -97,6 +97,8 @@ final class MainTest {
                 "conformance",
                 "node",
                 "inspect",
+                "serve",
+                "export",
                 "repair",
                 "maelstrom"
             })

@@ -95,6 +95,11 @@ public final class SqlDatabase implements AutoCloseable {
         return DriverManager.getConnection(url, settings);
     }
 
+    /** Connects to write tables of other programs. A file that is missing is created. */
+    public Connection write() throws SQLException {
+        return DriverManager.getConnection(url);
+    }
+
     /** Returns a failure of this database as one line without the password. */
     public IOException unusable(Exception failure) {
         Throwable cause = failure.getCause();

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.console;
 
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Lets a command that runs as a service end cleanly on SIGTERM or Ctrl-C. Resources opened after this one in the same {@code try} are
@@ -12,8 +14,11 @@ public final class Termination implements AutoCloseable {
     private final CountDownLatch requested = new CountDownLatch(1);
     private final CountDownLatch cleanedUp = new CountDownLatch(1);
     private final Thread hook = new Thread(this::terminate, "crdt-termination");
+    private final long patienceNanos;
 
-    private Termination() {}
+    private Termination(long patienceNanos) {
+        this.patienceNanos = patienceNanos;
+    }
 
     /**
      * Registers a shutdown hook.
@@ -21,7 +26,16 @@ public final class Termination implements AutoCloseable {
      * @return waits for the end of the process; must be closed last
      */
     public static Termination expected() {
-        var termination = new Termination();
+        return expectedWithin(Duration.ofNanos(Long.MAX_VALUE));
+    }
+
+    /**
+     * Registers a shutdown hook that lets the process exit after a time, even if its resources are not closed by then.
+     *
+     * @return waits for the end of the process; must be closed last
+     */
+    public static Termination expectedWithin(Duration patience) {
+        var termination = new Termination(patience.toNanos());
         Runtime.getRuntime().addShutdownHook(termination.hook);
         return termination;
     }
@@ -30,7 +44,7 @@ public final class Termination implements AutoCloseable {
     private void terminate() {
         requested.countDown();
         try {
-            cleanedUp.await();
+            boolean unused = cleanedUp.await(patienceNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

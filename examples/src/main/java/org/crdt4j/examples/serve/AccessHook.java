@@ -6,16 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,35 +25,24 @@ import org.crdt4j.yjs.endpoint.YRequest;
  */
 final class AccessHook implements Function<YRequest, YGrant> {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Pattern HEADER = Pattern.compile("[ -~]{0,16384}");
 
     /* A redirect leads to a page for logging in. */
     private static final Set<Integer> REFUSALS = Set.of(302, 303, 401, 403, 404);
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE)
-            .build();
+    private final ApplicationUrl url;
     private final ObjectMapper json = new ObjectMapper();
     private final String start;
     private final boolean passesCookies;
 
-    private AccessHook(String start, boolean passesCookies) {
-        this.start = start;
+    private AccessHook(ApplicationUrl url, boolean passesCookies) {
+        this.url = url;
+        this.start = url.uri() + (url.uri().getRawQuery() == null ? "?" : "&") + "document=";
         this.passesCookies = passesCookies;
     }
 
     static AccessHook at(String url, boolean passesCookies) throws UsageException {
-        try {
-            URI uri = HttpRequest.newBuilder(URI.create(url)).build().uri();
-            if (uri.getRawFragment() == null) {
-                return new AccessHook(url + (uri.getRawQuery() == null ? "?" : "&") + "document=", passesCookies);
-            }
-        } catch (IllegalArgumentException invalid) {
-            // refused below, without the URL, which may hold a secret
-        }
-        throw new UsageException("--access takes a URL such as https://app.example.com/editors/access");
+        return new AccessHook(ApplicationUrl.of("--access", url), passesCookies);
     }
 
     @Override
@@ -77,14 +62,14 @@ final class AccessHook implements Function<YRequest, YGrant> {
                 .map(AccessHook::printableCookies)
                 .filter(cookies -> passesCookies && !cookies.isEmpty())
                 .ifPresent(cookies -> question.header("Cookie", cookies));
-        HttpResponse<String> answer = send(question.build());
+        HttpResponse<byte[]> answer = url.send(question.build());
         if (REFUSALS.contains(answer.statusCode())) {
             return YGrant.none();
         }
         if (answer.statusCode() != 200) {
-            throw new IllegalStateException("the URL of --access answers with status " + answer.statusCode());
+            throw url.unexpected(answer);
         }
-        return grant(answer.body());
+        return grant(new String(answer.body(), StandardCharsets.UTF_8));
     }
 
     /* One cookie that cannot be sent, such as a name with an accent, must not cost the user the session. */
@@ -93,19 +78,6 @@ final class AccessHook implements Function<YRequest, YGrant> {
                 .filter(cookie -> HEADER.matcher(cookie).matches())
                 .collect(Collectors.joining(";"))
                 .strip();
-    }
-
-    /* The timeout of a request would not cover its body. */
-    private HttpResponse<String> send(HttpRequest question) {
-        CompletableFuture<HttpResponse<String>> answer = http.sendAsync(question, HttpResponse.BodyHandlers.ofString());
-        try {
-            return answer.copy()
-                    .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                    .join();
-        } catch (CompletionException failure) {
-            answer.cancel(true);
-            throw new IllegalStateException("the URL of --access does not answer", failure.getCause());
-        }
     }
 
     private YGrant grant(String body) {

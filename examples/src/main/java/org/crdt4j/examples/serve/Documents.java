@@ -10,9 +10,10 @@ import org.crdt4j.examples.console.SqlDatabase;
 import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.store.StoreException;
 
-/** What both commands share: the word {@code editors}, and the database of the documents. */
+/** What the commands share: the word {@code editors}, and the database of the documents. */
 final class Documents {
 
     static final String KEEP_DELETED = "--keep-deleted";
@@ -36,10 +37,16 @@ final class Documents {
         return Options.parse(rest, known, Set.of(KEEP_DELETED));
     }
 
+    static String url(Options options) {
+        return options.find(JDBC).orElse(SqlDatabase.SQLITE + "editors.db");
+    }
+
     static int with(Options options, String process, Work work) throws IOException, UsageException {
-        try (SqlDatabase database = SqlDatabase.at(options.find(JDBC).orElse(SqlDatabase.SQLITE + "editors.db"))) {
+        SpacesBuilder builder = Spaces.builder(process);
+        Limits.size(options, Limits.MEMORY).ifPresent(builder::memory);
+        try (SqlDatabase database = SqlDatabase.at(url(options))) {
             database.prepare();
-            try (Spaces spaces = Spaces.builder(process).store(database.store()).open()) {
+            try (Spaces spaces = builder.store(database.store()).open()) {
                 return work.run(spaces, database.name());
             } catch (StoreException | LostChangesException failure) {
                 throw database.unusable(failure);
