@@ -22,7 +22,7 @@ final class ApplicationUrl {
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(PATIENCE)
             .build();
-    private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> cancellations = ConcurrentHashMap.newKeySet();
     private final String option;
     private final URI uri;
 
@@ -52,16 +52,17 @@ final class ApplicationUrl {
     HttpResponse<byte[]> send(HttpRequest request) {
         CompletableFuture<HttpResponse<byte[]>> answer =
                 http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
-        unanswered.add(answer);
+        Runnable cancellation = () -> answer.cancel(true);
+        cancellations.add(cancellation);
         try {
             return answer.copy()
                     .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException failure) {
-            answer.cancel(true);
+            cancellation.run();
             throw new IllegalStateException("the URL of " + option + " does not answer", failure.getCause());
         } finally {
-            unanswered.remove(answer);
+            cancellations.remove(cancellation);
         }
     }
 
@@ -72,6 +73,6 @@ final class ApplicationUrl {
 
     /** Lets the requests fail that wait for an answer now. */
     void cancel() {
-        unanswered.forEach(answer -> answer.cancel(true));
+        cancellations.forEach(Runnable::run);
     }
 }

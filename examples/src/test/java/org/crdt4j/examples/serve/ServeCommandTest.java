@@ -96,7 +96,7 @@ final class ServeCommandTest {
     }
 
     private String startApplication() throws IOException {
-        HttpServer application = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        HttpServer application = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         application.createContext("/hook", this::receive);
         application.createContext("/access", exchange -> {
             String user = exchange.getRequestHeaders().getFirst("Authorization").substring("Bearer ".length());
