@@ -74,7 +74,6 @@ final class OwnTypeTest {
     }
 
     private static void showLattice() {
-        // snippet: own-lattice
         var leaderboard =
                 LatticeVariable.type("leaderboard", Lattice.<String, Optional<Integer>>mapOf(Lattice.maxOf()));
 
@@ -87,7 +86,6 @@ final class OwnTypeTest {
         Optional<Integer> ann =
                 dublin.object("best", leaderboard).read(best -> best.value().get("ann"));
         System.out.println(ann); // Optional[9]
-        // end
     }
 
     @Test

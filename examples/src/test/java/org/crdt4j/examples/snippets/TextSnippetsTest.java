@@ -27,7 +27,6 @@ final class TextSnippetsTest {
     private final StringBuilder editor = new StringBuilder("Hello, Dublin");
 
     private void showText() {
-        // snippet: text
         ReplicatedText notes = replica.text("notes");
         notes.append("Hello world");
         notes.insert(5, ",");
@@ -38,7 +37,6 @@ final class TextSnippetsTest {
                 change.change().applyTo(editor); // a StringBuilder here; a Swing Document takes the same splices
             }
         });
-        // end
     }
 
     @Test
