@@ -377,8 +377,15 @@ public final class Codec {
             return add(type, id, () -> KnownClass.of(type, id, history));
         }
 
-        /** Registers an enum, a record or a Kotlin data class, and never takes a data class for a plain class. */
-        @InternalApi
+        /**
+         * Registers a Kotlin data class so that it is stored as the same record is, also if it has a constructor without parameters. Records
+         * and enums are accepted too. In Kotlin, {@code register<T>(id)} of crdt-kotlin calls this.
+         *
+         * @param id its number, at least {@link #FIRST_ID}; the same at every replica, and never reused for another class
+         * @param history the changes since it was first stored, or null if there are none
+         * @throws IllegalArgumentException if the class is of another kind or does not match its history, or if the class or the number is
+         * already registered
+         */
         public Builder registerAsRecord(Class<?> type, int id, @Nullable ClassHistory history) {
             return add(
                     type,
