@@ -91,7 +91,8 @@ final class AccessHook implements Function<YRequest, YGrant> {
         JsonNode seconds = answer.path("seconds");
         String access = answer.path("access").asText();
         if (access.equals("none")) {
-            return YGrant.none();
+            JsonNode reason = answer.path("reason");
+            return reason.isTextual() ? YGrant.none(reason.asText()) : YGrant.none();
         }
         boolean ends = seconds.isNumber() && seconds.canConvertToLong();
         if (!Set.of("write", "read").contains(access) || !user.isTextual() || (answer.hasNonNull("seconds") && !ends)) {

@@ -92,6 +92,14 @@ final class AccessHookTest {
     }
 
     @Test
+    void refusal_carriesTheReasonOfTheApplication() {
+        status = 200;
+        body = "{\"access\": \"none\", \"reason\": \"the trial has ended\"}";
+        YRequest request = YRequest.of("notes", "t", Handshake.of("/", Map.of(), null));
+        assertEquals("the trial has ended", hook.apply(request).reason());
+    }
+
+    @Test
     void unclearAnswers_neitherGrantNorRefuse() {
         assertThrows(IllegalStateException.class, () -> ask("t", 500, WRITE));
         for (String unclear :
