@@ -235,6 +235,18 @@ public final class CountStore implements DotStore<CountStore> {
         return sum;
     }
 
+    /** Returns a store whose join with this one leaves only what was counted since those entries of another store that are earlier. */
+    public CountStore resetTo(CountStore earlier, Predicate<Dot> isEarlier) {
+        return of(earlier.stream()
+                .filter(before -> isEarlier.test(new Dot(before.origin, before.event)))
+                .filter(before -> {
+                    Entry now = entryOf(before.origin);
+                    return now != null && now.birth == before.birth && now.event > before.event;
+                })
+                .map(Entry::reset)
+                .toList());
+    }
+
     boolean isZero() {
         return stream().allMatch(Entry::isZero);
     }

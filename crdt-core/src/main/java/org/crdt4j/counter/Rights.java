@@ -246,6 +246,15 @@ public final class Rights implements Delta<Rights> {
                 : split;
     }
 
+    /** Returns what each replica has incremented, transferred and decremented beyond an earlier state. */
+    @InternalApi
+    public Rights minus(Rights earlier) {
+        Map<Grant, Long> grants = new HashMap<>();
+        given.forEach((grant, amount) -> grants.put(grant, amount - earlier.givenBy(grant.from(), grant.to())));
+        grants.values().removeIf(amount -> amount <= 0);
+        return of(grants, usedTally().minus(earlier.usedTally()));
+    }
+
     /**
      * Returns the replicas that have incremented, transferred or decremented more here than in a state.
      *

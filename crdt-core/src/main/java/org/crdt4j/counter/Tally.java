@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
@@ -142,6 +143,16 @@ public final class Tally implements Delta<Tally> {
             split = split.with(each, each.equals(old) ? before.get(old) : get(each));
         }
         return split;
+    }
+
+    /** Returns what each replica has counted beyond an earlier tally. */
+    @InternalApi
+    public Tally minus(Tally earlier) {
+        Tally rest = EMPTY;
+        for (ReplicaId each : replicas()) {
+            rest = rest.join(of(each, Math.max(0, get(each) - earlier.get(each))));
+        }
+        return rest;
     }
 
     /** Returns the join; this object if the other tally adds nothing. */

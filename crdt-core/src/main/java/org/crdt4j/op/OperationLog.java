@@ -4,10 +4,12 @@ package org.crdt4j.op;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
@@ -175,6 +177,26 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
     @Override
     public boolean isBottom() {
         return generation == 0 && !hasOperations();
+    }
+
+    /**
+     * Returns a log that counts the operations for which these wait as delivered. It is only for reading these alone.
+     *
+     * @param effect stands for the effect of those operations
+     */
+    @InternalApi
+    public OperationLog<O, S> predecessors(S effect) {
+        Map<ReplicaId, Long> needed = new HashMap<>();
+        operations.forEach(logged ->
+                logged.operation.dependencies().forEach((origin, last) -> needed.merge(origin, last, Math::max)));
+        Map<ReplicaId, Long> beforeFirst = new HashMap<>();
+        operations.forEach(logged -> beforeFirst.merge(
+                logged.operation.dot().replica(), logged.operation.dot().counter() - 1, Math::min));
+        needed.putAll(beforeFirst);
+        needed.values().removeIf(last -> last == 0);
+        Base<S> skipped = new Base<>(base.events, VersionVector.copyOf(needed), base.latest, effect);
+        return new OperationLog<>(
+                generation, base.delivered.isEmpty() && !needed.isEmpty() ? skipped : base, List.of());
     }
 
     boolean hasOperations() {

@@ -924,8 +924,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         });
     }
 
+    Uploads uploads() {
+        return new Uploads(state, unreadable, updates, clock::correct);
+    }
+
     ReplicaLog log() {
-        Uploads uploads = new Uploads(state, unreadable, updates, clock::correct);
+        Uploads uploads = uploads();
         return new ReplicaLog(
                 this,
                 state,

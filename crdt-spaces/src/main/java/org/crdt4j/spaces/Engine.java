@@ -29,6 +29,7 @@ import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.loaded.Upkeep;
 import org.crdt4j.spaces.loaded.Wiring;
+import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.rights.RightsFetcher;
 import org.crdt4j.spaces.rights.StrandedRights;
@@ -87,7 +88,15 @@ final class Engine {
         host = new SpaceHost(
                 settings, store, leases, spaces, threads, new Signals(store, threads.readers, diagnostics));
         archive = new Archive(host, settings.history());
-        snapshots = new Snapshots(settings, store, spaces, archive, this::hasUnsent, threads.snapshots, diagnostics);
+        snapshots = new Snapshots(
+                settings,
+                store,
+                spaces,
+                archive,
+                this::hasUnsent,
+                this::beforeSnapshot,
+                threads.snapshots,
+                diagnostics);
         upkeep = new Upkeep(settings, spaces, threads.timer, threads.readers, diagnostics);
         strandedRights = new StrandedRights(settings, store, diagnostics);
         rights = new RightsFetcher(settings, store, leases, spaces, strandedRights, threads.readers, diagnostics);
@@ -97,6 +106,12 @@ final class Engine {
         } else {
             device = new Device(store, server.network.clock());
             client = new Client(host, device, server.network, server.tokens, threads.client, threads.callbacks);
+        }
+    }
+
+    private void beforeSnapshot(String space, LogRead whole) {
+        if (client != null) {
+            client.beforeSnapshot(space, whole);
         }
     }
 

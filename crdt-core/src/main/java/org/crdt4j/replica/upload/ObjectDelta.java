@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.upload;
 
+import java.util.List;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
@@ -38,12 +39,22 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return new ObjectDelta<>(row.name(), type, codec.decode(type.format(), row.content()));
     }
 
+    /** Decodes and joins one or more rows of an object. They are joined in pairs, so that many small ones do not take quadratic time. */
+    static <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectDelta<T, D, C> ofAll(
+            List<Message.Row> rows, CrdtType<T, D, C> type, Codec codec) {
+        int middle = rows.size() / 2;
+        return middle == 0
+                ? decode(rows.get(0), type, codec)
+                : ofAll(rows.subList(0, middle), type, codec)
+                        .join(ofAll(rows.subList(middle, rows.size()), type, codec));
+    }
+
     Message.Row encode(Codec codec) {
         return Message.Row.ofDelta(name, type, codec.plain().encode(type.format(), delta));
     }
 
     @SuppressWarnings("unchecked") // callers pass only deltas of this object
-    private ObjectDelta<T, D, C> with(Object other) {
+    ObjectDelta<T, D, C> with(Object other) {
         return new ObjectDelta<>(name, type, (D) other);
     }
 
@@ -74,7 +85,7 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // the store is a part of this delta's store
-    private ObjectDelta<T, D, C> adding(DotStore<?> store) {
+    ObjectDelta<T, D, C> adding(DotStore<?> store) {
         return with(store.isEmpty() ? type.bottom() : new Causal(store.addition(), CausalContext.of(store)));
     }
 

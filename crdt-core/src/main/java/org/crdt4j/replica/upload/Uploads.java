@@ -4,6 +4,7 @@ package org.crdt4j.replica.upload;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -71,14 +72,33 @@ public final class Uploads {
         return seen.covers(state.version()) ? List.of() : messages(missingPushes(seen, wholeBytes, stored), maxBytes);
     }
 
+    /**
+     * Like {@link #since}, for changes that stay on the device. They are taken as they were made whatever a server would say of their sizes and
+     * times, since the state of an object without dots has the content of others too.
+     *
+     * @param dotless supplies deltas that take the place of such states if the changes are known only as a state
+     */
+    public List<byte[]> toKeep(
+            VersionVector seen, int maxBytes, List<byte[]> stored, Supplier<DotlessChanges> dotless) {
+        List<Message.AnyPush> pushes = knownPushes(seen, () -> stored);
+        if (!pushes.isEmpty()) {
+            return messages(new PushJoin(state.codec(), unreadable.types()).join(pushes, maxBytes), maxBytes);
+        }
+        DotlessChanges known = dotless.get();
+        Map<Effect.Key, Message.Row> rows = known.completeIn(state); // first, since the next step may make events
+        return messages(known.replace(pushesOfState(seen, maxBytes, maxBytes), rows), maxBytes);
+    }
+
     /* returns none unless all are known, and a server can take them */
     private List<Message.AnyPush> missingPushes(VersionVector seen, int wholeBytes, Supplier<List<byte[]>> stored) {
+        List<Message.AnyPush> pushes = knownPushes(seen, stored);
+        return pushes.stream().allMatch(push -> isAcceptable(push, wholeBytes)) ? pushes : List.of();
+    }
+
+    private List<Message.AnyPush> knownPushes(VersionVector seen, Supplier<List<byte[]>> stored) {
         CausalContext missing = CausalContext.of(state.version()).minus(CausalContext.of(seen));
         List<Message.AnyPush> pushes = state.history().recent().find(missing);
-        if (pushes.isEmpty()) {
-            pushes = storedPushes(stored.get(), seen);
-        }
-        return pushes.stream().allMatch(push -> isAcceptable(push, wholeBytes)) ? pushes : List.of();
+        return pushes.isEmpty() ? storedPushes(stored.get(), seen) : pushes;
     }
 
     /**
@@ -86,9 +106,7 @@ public final class Uploads {
      * where transactions end, so it is divided only if it has to be.
      */
     public List<byte[]> ofState(VersionVector seen, int maxBytes, int wholeBytes) {
-        VersionVector version = state.version();
-        correction.correct(state.history().index().since(seen), author -> version.get(author) > seen.get(author));
-        List<Message.AnyPush> pushes = new StatePushes(state, unreadable, updates, seen).all(maxBytes, wholeBytes);
+        List<Message.AnyPush> pushes = pushesOfState(seen, maxBytes, wholeBytes);
         if (PushJoin.sizeOf(pushes) <= wholeBytes) {
             try {
                 return messages(pushes, wholeBytes);
@@ -97,6 +115,12 @@ public final class Uploads {
             }
         }
         return messages(pushes, maxBytes);
+    }
+
+    private List<Message.AnyPush> pushesOfState(VersionVector seen, int maxBytes, int wholeBytes) {
+        VersionVector version = state.version();
+        correction.correct(state.history().index().since(seen), author -> version.get(author) > seen.get(author));
+        return new StatePushes(state, unreadable, updates, seen).all(maxBytes, wholeBytes);
     }
 
     /* returns none unless they are all that is missing */

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.sync.DeviceSync;
@@ -31,7 +32,6 @@ public final class Client {
     final Rounds rounds = new Rounds(this);
     final Presences presences = new Presences(this);
     final Shelf shelf = new Shelf(this);
-    final Unsent unsent = new Unsent(this);
     final OtherPrograms otherPrograms;
     final Overview overview;
     final MySpaces mySpaces;
@@ -97,7 +97,7 @@ public final class Client {
     }
 
     Track newTrack(String space) {
-        return new Track(space, callbacks, overview, connection.offline(), shelf.count(space));
+        return new Track(space, callbacks, overview, connection.offline(), shelf.of(space));
     }
 
     /** Takes the news that a space has a local change. */
@@ -277,6 +277,11 @@ public final class Client {
                     }
                 },
                 queue);
+    }
+
+    /** Takes the log of a space before a snapshot replaces it. It uses the store on the calling thread. */
+    public void beforeSnapshot(String space, LogRead whole) {
+        UnsentNotes.write(this, space, whole);
     }
 
     /** Returns whether a space has changes that the server has not confirmed. */

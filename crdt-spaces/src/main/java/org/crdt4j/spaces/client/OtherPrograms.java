@@ -48,7 +48,7 @@ public final class OtherPrograms {
 
     /** Sets aside what a replica has beyond the stored version, since another program has deleted its space from the device. */
     public void deleted(String space, Replica closing, VersionVector stored) {
-        client.unsent.setAsideLate(space, Reasons.DROPPED_BY_ANOTHER, -1, closing, stored);
+        Departure.deletedByAnother(client, space, closing, stored);
     }
 
     /** Looks soon at the spaces that are not loaded. */

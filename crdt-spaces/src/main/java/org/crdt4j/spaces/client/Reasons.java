@@ -34,6 +34,8 @@ final class Reasons {
     static final SyncReason TOO_SLOW = new SyncReason(Kind.OTHER, "the server has not confirmed the changes in time");
     static final SyncReason STILL_SET_ASIDE =
             new SyncReason(Kind.NO_ACCESS, "changes that were set aside cannot be sent yet");
+    static final SyncReason CANNOT_RETURN =
+            new SyncReason(Kind.OTHER, "changes that were set aside build on something that the server does not have");
     static final SyncReason TOO_MANY_SPACES =
             new SyncReason(Kind.LIMIT, "the client has more spaces than the server allows: leave some");
 

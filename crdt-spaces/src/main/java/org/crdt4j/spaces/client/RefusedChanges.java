@@ -11,6 +11,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.Withdrawal;
 import org.crdt4j.spaces.host.SpaceHost;
@@ -114,8 +115,12 @@ final class RefusedChanges {
                         track.space,
                         keyOf(group.events()),
                         reasonOf(refused.get(index)),
-                        baseOf(loaded.replica().version(), group.events()),
-                        Withdrawal.of(loaded.replica()).alone(group.pushes()));
+                        track.cursor.signed().generation(),
+                        OwnChanges.ofPushes(
+                                loaded.replica(),
+                                baseOf(loaded.replica().version(), group.events()),
+                                Withdrawal.of(loaded.replica()).alone(group.pushes()),
+                                log.sources(client.spaces.settings(), List.of())));
             }
         }
         log.withdraw(plan, client.spaces.settings());
@@ -128,9 +133,9 @@ final class RefusedChanges {
         return new SyncReason(SyncReason.Kind.RULE, PrintableText.escape(refused.reason()));
     }
 
-    private static long keyOf(CausalContext events) {
+    private static String keyOf(CausalContext events) {
         ReplicaId origin = events.origin(0);
-        return origin.id() + events.intervals(0)[0];
+        return "refused " + origin + " " + events.intervals(0)[0];
     }
 
     /* the version without the events, and without the later ones of their origins */

@@ -236,7 +236,7 @@ final class Round {
                     ? List.of()
                     : client.shelf.putBack(track, loaded, answer.generation());
             after(loaded.confirmation(), () -> {
-                returned.forEach(client.shelf::discard);
+                client.shelf.discard(returned);
                 finish(answer, server);
             });
             return true;
@@ -275,6 +275,8 @@ final class Round {
         track.wasTooEarly = answer.verdict() == Frame.Verdict.TOO_EARLY;
         track.server = server;
         track.mayWrite = mayWrite;
+        SyncReason refusalOfWork = mayWrite ? Reasons.CANNOT_RETURN : Reasons.READ_ONLY;
+        track.refusalOfWork = client.shelf.awaitsAccess(track.space) ? refusalOfWork : null;
         track.isDenied = false;
         track.hasSynced = true;
         if (track.pause == null

@@ -57,7 +57,7 @@ final class Rounds {
         track.publish(
                 obstacle == null && round != null ? round.delay() : obstacle,
                 round != null,
-                client.shelf.count(track.space));
+                client.shelf.of(track.space));
     }
 
     /** Begins as many rounds as the server allows. */
@@ -193,7 +193,8 @@ final class Rounds {
         return round;
     }
 
-    private void outdated(@Nullable Track track) {
+    /** Asks about a space soon. */
+    void outdated(@Nullable Track track) {
         if (track != null) {
             track.isOutdated = true;
             consider(track);
@@ -221,13 +222,14 @@ final class Rounds {
     }
 
     ReplicaObjects leave(Track track) {
-        track.isLeft = true; // first, so that a use in the meantime counts
+        /* First, so that a use in the meantime counts. Work that awaits access can be sent only if its space is synchronised. */
+        track.isLeft = !client.shelf.awaitsAccess(track.space);
         ReplicaObjects copy = client.tracks.delete(track);
         track.fail(track.dropReason);
         if (track.isLeft && !open.containsKey(track.space) && client.connection.offline() == null) {
             client.connection.send(new Frame.Leave(track.space));
         }
-        publish(track);
+        consider(track);
         return copy;
     }
 }

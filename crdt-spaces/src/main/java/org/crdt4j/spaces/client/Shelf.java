@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.ReplicaObjects;
@@ -36,6 +37,7 @@ final class Shelf {
 
     private static final String PREFIX = Secrets.SET_ASIDE;
     private static final String CHANGES = "changes of ";
+    private static final String SURROUNDINGS = "surroundings of ";
     private static final int PAGE = 500;
 
     private final Client client;
@@ -47,18 +49,24 @@ final class Shelf {
         this.client = client;
     }
 
-    /** Reads the descriptions, and shows their number in the reports. */
+    /** Reads the descriptions, and shows them in the reports. */
     void load() {
+        show(stored());
+    }
+
+    private void show(List<Work> all) {
         Set<String> changed = new HashSet<>(bySpace.keySet());
-        read();
+        bySpace = all.stream().collect(Collectors.groupingBy(Work::space));
         changed.addAll(bySpace.keySet());
+        announce();
         for (String space : changed) {
             Track track = client.tracks.byName.get(space);
-            if (track != null) {
+            if (track != null && awaitsAccess(space) && track.server != null && track.refusalOfWork == null) {
+                client.rounds.outdated(track); // work returns to its space with an answer
+            } else if (track != null) {
                 client.rounds.publish(track);
             }
         }
-        announce();
     }
 
     void read() {
@@ -69,7 +77,7 @@ final class Shelf {
     void announce() {
         client.overview.setAside(bySpace.values().stream().mapToInt(List::size).sum());
         for (String space : bySpace.keySet()) {
-            if (awaitsAccess(space) && !client.tracks.byName.containsKey(space)) {
+            if (awaitsAccess(space)) {
                 client.use(space);
             }
         }
@@ -88,12 +96,13 @@ final class Shelf {
         return all;
     }
 
-    int count(String space) {
-        return bySpace.getOrDefault(space, List.of()).size();
+    /** Returns the descriptions of the work of a space, oldest first. */
+    List<Work> of(String space) {
+        return bySpace.getOrDefault(space, List.of());
     }
 
     boolean awaitsAccess(String space) {
-        return bySpace.getOrDefault(space, List.of()).stream().anyMatch(Work::awaitsAccess);
+        return of(space).stream().anyMatch(Work::awaitsAccess);
     }
 
     /** Returns all work that the store has now, oldest first. */
@@ -104,49 +113,101 @@ final class Shelf {
                 .toList();
     }
 
-    /**
-     * Stores changes of a space that the server does not have.
-     *
-     * @param key a repeated call with the same key replaces the work
-     * @param base the version on which the changes were made
-     */
-    void keep(String space, long key, SyncReason reason, VersionVector base, List<byte[]> messages) {
-        Track track = client.tracks.byName.get(space);
-        keep(space, key, reason, track == null ? -1 : track.cursor.signed().generation(), base, messages);
+    /** Stores changes of a space that the server does not have. A repeated call with the same key replaces the work. */
+    void keep(String space, String key, SyncReason reason, int generation, OwnChanges changes) {
+        Edit edit = new Edit();
+        edit.add(space, key, reason, generation, changes);
+        write(edit);
     }
 
-    /** Like the other form, for changes of some generation of the space at the server. */
-    void keep(String space, long key, SyncReason reason, int generation, VersionVector base, List<byte[]> messages) {
-        Set<String> objects;
-        try (Replica reader = client.spaces.settings().replica(space).open()) {
-            objects = ReplicaLog.of(reader).objectsIn(messages);
+    /**
+     * Deletes a space from the store, and sets its unsent changes aside in the same commit. The caller has to {@linkplain #show(Edit) show} the
+     * result.
+     *
+     * @param head of the log from which the changes were taken
+     * @param version of the space at that moment
+     * @return null, with nothing changed, if the log has another head by now
+     */
+    @Nullable
+    Edit replaceSpace(Track track, Store.Head head, VersionVector version, SyncReason reason, OwnChanges changes) {
+        Edit edit = new Edit();
+        /* The program may have ended after work had returned to the space, and before it was discarded. The changes then include it. */
+        of(track.space).stream()
+                .filter(work -> work.awaitsAccess() && version.covers(work.end()))
+                .forEach(edit::remove);
+        edit.add(
+                track.space,
+                "generation " + head.generation(),
+                reason,
+                track.cursor.signed().generation(),
+                changes);
+        return client.spaces.deviceStore().delete(track.space, head, Secrets.SPACE, edit.marks) ? edit : null;
+    }
+
+    /** What one commit changes. */
+    final class Edit {
+        private final Map<String, byte @Nullable []> marks = new HashMap<>();
+        private final List<Work> written = new ArrayList<>();
+
+        private void add(String space, String key, SyncReason reason, int generation, OwnChanges changes) {
+            if (changes.objects().isEmpty()) {
+                return;
+            }
+            String mark = PREFIX + UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8));
+            Instant now = client.device.instant().truncatedTo(ChronoUnit.MILLIS);
+            describe(new Work(mark, space, reason, now, generation, changes.from(), changes.to(), changes.objects()));
+            marks.put(CHANGES + mark, Entries.pack(changes.messages()));
+            marks.put(SURROUNDINGS + mark, Entries.pack(changes.surroundings()));
         }
-        if (objects.isEmpty()) {
-            return;
+
+        private void describe(Work work) {
+            marks.put(work.mark(), work.toBytes());
+            written.add(work);
         }
-        String mark = PREFIX + UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8));
-        Instant now = client.device.instant().truncatedTo(ChronoUnit.MILLIS);
-        Work work = new Work(mark, space, reason, now, generation, base, objects);
-        write(mark, work.toBytes(), Entries.pack(messages));
-        Client.LOGGER.log(Level.INFO, "unsent changes of space ''{0}'' were set aside: {1}", space, reason.message());
+
+        private void remove(Work work) {
+            List.of("", CHANGES, SURROUNDINGS).forEach(prefix -> marks.put(prefix + work.mark(), null));
+        }
     }
 
     @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
-    private void write(String mark, byte @Nullable [] description, byte @Nullable [] changes) {
+    private void write(Edit edit) {
         Store store = client.spaces.deviceStore();
-        Map<String, byte @Nullable []> writes = new HashMap<>();
-        writes.put(mark, description);
-        writes.put(CHANGES + mark, changes);
-        boolean isWritten = false;
+        boolean isWritten = edit.marks.isEmpty();
         while (!isWritten) {
-            isWritten =
-                    store.mark(Secrets.SPACE, Secrets.generation(store), mark, store.mark(Secrets.SPACE, mark), writes);
+            isWritten = store.mark(Secrets.SPACE, Secrets.generation(store), PREFIX, null, edit.marks);
         }
-        load();
+        show(edit);
     }
 
-    void discard(Work work) {
-        write(work.mark(), null, null);
+    /** Shows a stored edit in the reports. It reads nothing, so a store that fails now cannot hide the work. */
+    void show(Edit edit) {
+        List<Work> all = new ArrayList<>();
+        bySpace.values().forEach(all::addAll);
+        all.removeIf(work -> edit.marks.containsKey(work.mark()));
+        for (Work work : edit.written) {
+            all.add(work);
+            Client.LOGGER.log(
+                    Level.INFO,
+                    "unsent changes of space ''{0}'' were set aside: {1}",
+                    work.space(),
+                    work.reason().message());
+        }
+        show(all);
+    }
+
+    void discard(List<Work> pieces) {
+        if (!pieces.isEmpty()) {
+            Edit edit = new Edit();
+            pieces.forEach(edit::remove);
+            write(edit);
+        }
+    }
+
+    private void giveUp(Work work, SyncReason reason) {
+        Edit edit = new Edit();
+        edit.describe(work.withReason(reason));
+        write(edit);
     }
 
     private byte @Nullable [] changesOf(Work work) {
@@ -161,16 +222,23 @@ final class Shelf {
      */
     List<Work> putBack(Track track, LoadedSpace loaded, int generation) {
         List<Work> returned = new ArrayList<>();
-        for (Work work : bySpace.getOrDefault(track.space, List.of())) {
+        List<Work> pieces = new ArrayList<>(of(track.space));
+        /* A piece may build on another one that has the same time. */
+        pieces.sort(Comparator.comparingLong(work ->
+                work.base().origins().stream().mapToLong(work.base()::get).sum()));
+        for (Work work : pieces) {
             byte[] changes = work.awaitsAccess() ? changesOf(work) : null;
             if (changes == null) {
+                if (work.awaitsAccess()) {
+                    returned.add(work); // another program has discarded it, or has put it back
+                }
                 continue;
             }
             if (work.generation() >= 0 && work.generation() != generation) {
                 SyncReason reason = work.generation() < generation ? Reasons.DELETED : Reasons.RESTORED;
-                write(work.mark(), work.withReason(reason).toBytes(), changes);
+                giveUp(work, reason);
             } else if (OwnDefaults.hasRival(loaded, Entries.unpack(changes))) {
-                write(work.mark(), work.withReason(OwnDefaults.RIVAL).toBytes(), changes);
+                giveUp(work, OwnDefaults.RIVAL);
             } else if (loaded.replica().version().covers(work.base())) {
                 track.edited(); // first, so that the status is never STORED while the space shows the changes
                 if (loaded.receive(Entries.unpack(changes)) == null) {
@@ -184,14 +252,15 @@ final class Shelf {
     private ReplicaObjects read(Work work) {
         Store unused = client.spaces.store(); // throws once the spaces are closed
         byte[] changes = changesOf(work);
-        if (changes == null) {
+        byte[] surroundings = client.spaces.deviceStore().mark(Secrets.SPACE, SURROUNDINGS + work.mark());
+        if (changes == null || surroundings == null) {
             throw new IllegalStateException("this work of space '" + work.space()
                     + "' is no longer set aside: it was discarded, or has returned to its space");
         }
         Replica copy = client.spaces.settings().replica(work.space()).open();
         ReplicaLog log = ReplicaLog.of(copy);
         log.skipTo(work.base());
-        for (byte[] message : Entries.unpack(changes)) {
+        for (byte[] message : OwnChanges.readable(copy, Entries.unpack(changes), Entries.unpack(surroundings))) {
             String problem = Replay.apply(log::importOne, message);
             if (problem != null) {
                 Client.LOGGER.log(
@@ -231,7 +300,7 @@ final class Shelf {
         @Override
         public void discard() {
             shelf.client.call("discard", () -> {
-                shelf.discard(work);
+                shelf.discard(List.of(work));
                 return true;
             });
         }

@@ -56,6 +56,12 @@ final class Track {
 
     volatile long sentEdits;
 
+    /**
+     * The count of the local changes when the space was dropped, until the dropped copy is closed; otherwise {@link #NO_EDIT}. Later changes of
+     * that copy are yet to be set aside.
+     */
+    long editsSetAside = NO_EDIT;
+
     /** The count of the changes that are in the present upload. */
     long uploadEdits;
 
@@ -82,6 +88,10 @@ final class Track {
     @Nullable
     SyncReason pause;
 
+    /** Why the work that awaits access has not returned to the space with the last answer; null if there is no such work or answer. */
+    @Nullable
+    SyncReason refusalOfWork;
+
     int failures;
     boolean wasTooEarly;
 
@@ -104,12 +114,13 @@ final class Track {
     private final List<Runnable> outcomes = new ArrayList<>(0);
 
     /** Creates the track of a space about which nothing is known yet. {@code offline} is null if there is a connection. */
-    Track(String space, Executor callbacks, Overview overview, @Nullable SyncReason offline, int setAside) {
+    Track(String space, Executor callbacks, Overview overview, @Nullable SyncReason offline, List<Work> setAside) {
         this.space = space;
         this.callbacks = callbacks;
         this.overview = overview;
-        State state = offline == null ? State.RECEIVING : State.OFFLINE;
-        report = new Observed<>(report(state, false, 0, 0, offline, false, setAside), callbacks);
+        boolean awaitsAccess = setAside.stream().anyMatch(Work::awaitsAccess);
+        State state = offline != null ? State.OFFLINE : awaitsAccess ? State.SENDING : State.RECEIVING;
+        report = new Observed<>(report(state, awaitsAccess, 0, 0, offline, false, setAside.size()), callbacks);
         overview.update(space, report.get());
     }
 
@@ -157,13 +168,16 @@ final class Track {
      * Tells the application how things stand.
      *
      * @param offline why the server cannot be asked or cannot answer; null if it can
-     * @param setAside how many pieces of its work are set aside
+     * @param setAside its work that is set aside
      */
-    void publish(@Nullable SyncReason offline, boolean isAsking, int setAside) {
+    void publish(@Nullable SyncReason offline, boolean isAsking, List<Work> setAside) {
         statusLock.lock();
         try {
-            boolean isUnsent = hasUnsent() || !parts.isEmpty();
+            boolean awaitsAccess = setAside.stream().anyMatch(Work::awaitsAccess);
+            boolean hasLateEdits = editsSetAside != NO_EDIT && editsSetAside != edits.get();
+            boolean isUnsent = hasUnsent() || !parts.isEmpty() || awaitsAccess || hasLateEdits;
             SyncReason refused = refusal == null && isUnsent ? retries.retried : refusal;
+            refused = refused == null && awaitsAccess ? refusalOfWork : refused;
             SyncReason reason;
             State state;
             if (isDenied) {
@@ -180,7 +194,7 @@ final class Track {
                 state = isUnsent ? State.SENDING : isReceiving ? State.RECEIVING : State.STORED;
                 reason = null;
             }
-            set(report(state, isUnsent, doneBytes, totalBytes, reason, hasSynced, setAside));
+            set(report(state, isUnsent, doneBytes, totalBytes, reason, hasSynced, setAside.size()));
             outcomes.forEach(callbacks::execute);
             outcomes.clear();
         } finally {
@@ -220,6 +234,7 @@ final class Track {
         dropUpload();
         server = null;
         refusal = null;
+        refusalOfWork = null;
         retries.retried = null;
         wasTooEarly = false;
         sendsState = false;

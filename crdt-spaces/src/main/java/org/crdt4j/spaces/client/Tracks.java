@@ -113,20 +113,30 @@ final class Tracks {
         } else if (cause == SpaceHost.Cause.RESTORED) { // it has lost the whole generation
             stored = VersionVector.empty();
         }
-        return remove(track, cause, reason, client.unsent.setAside(track, reason, stored));
+        Departure departure = new Departure(client, track, reason, stored);
+        ReplicaObjects copy = remove(track, cause, reason, departure::delete, departure::closing);
+        departure.show();
+        return copy;
     }
 
     /** Deletes a space and its unsent changes from the device, and returns what it was. */
     ReplicaObjects delete(Track track) {
-        return remove(track, SpaceHost.Cause.ASKED, Reasons.LEFT, late -> {});
+        Consumer<LoadedSpace> deletion = loaded -> client.spaces.deviceStore().delete(track.space);
+        return remove(track, SpaceHost.Cause.ASKED, Reasons.LEFT, deletion, late -> {});
     }
 
-    private ReplicaObjects remove(Track track, SpaceHost.Cause cause, SyncReason reason, Consumer<Replica> closing) {
+    private ReplicaObjects remove(
+            Track track,
+            SpaceHost.Cause cause,
+            SyncReason reason,
+            Consumer<LoadedSpace> deletion,
+            Consumer<Replica> closing) {
         long edits = track.edits.get();
         int drops = track.drops.get();
         ReplicaObjects copy = client.spaces.drop(
                 track.space,
                 cause,
+                deletion,
                 () -> track.drops.compareAndSet(drops, drops + 1),
                 version -> cause == SpaceHost.Cause.RESTORED || hasUnconfirmed(track, version),
                 closing);

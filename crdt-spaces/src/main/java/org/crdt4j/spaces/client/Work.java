@@ -19,6 +19,7 @@ import org.crdt4j.spaces.sync.SyncReason;
  * @param mark the name under which it is stored
  * @param generation of the space at the server; -1 if the device has never had an answer
  * @param base the version on which the changes were made
+ * @param end the version to which they lead
  */
 record Work(
         String mark,
@@ -27,6 +28,7 @@ record Work(
         Instant time,
         int generation,
         VersionVector base,
+        VersionVector end,
         Set<String> objects) {
 
     private static final int FORMAT = 1;
@@ -37,13 +39,14 @@ record Work(
     }
 
     Work withReason(SyncReason newReason) {
-        return new Work(mark, space, newReason, time, generation, base, objects);
+        return new Work(mark, space, newReason, time, generation, base, end, objects);
     }
 
     byte[] toBytes() {
         Output out = new Output().count(FORMAT).text(space).reason(reason);
         out.number(time.toEpochMilli()).count(generation + 1L);
         VersionDiff.between(VersionVector.empty(), base).write(out);
+        VersionDiff.between(base, end).write(out);
         out.count(objects.size());
         objects.forEach(out::text);
         return out.toBytes();
@@ -67,10 +70,11 @@ record Work(
         Instant time = Instant.ofEpochMilli(in.number());
         int generation = in.count(Integer.MAX_VALUE) - 1;
         VersionVector base = VersionDiff.read(in).applyTo(VersionVector.empty());
+        VersionVector end = VersionDiff.read(in).applyTo(base);
         Set<String> objects = new TreeSet<>();
         for (int left = in.count(size); left > 0; left--) {
             objects.add(in.text(size));
         }
-        return new Work(mark, space, reason, time, generation, base, Collections.unmodifiableSet(objects));
+        return new Work(mark, space, reason, time, generation, base, end, Collections.unmodifiableSet(objects));
     }
 }

@@ -178,12 +178,18 @@ public final class SpaceHost implements Archive.Host {
      * Deletes a space from the device of a client, and returns what it was. The store deletes first. No later change of the loaded copy can be
      * stored, so none gets lost without a report.
      *
+     * @param deletion makes the store delete the loaded space
      * @param deleted runs once the store has deleted it, before the application can notice; on any thread, and perhaps repeatedly
      * @param hasLoss tells from the last version whether the application has to hear of lost changes
      * @param closing gets the replica when it can no longer be changed; on any thread
      */
     public ReplicaObjects drop(
-            String space, Cause cause, Runnable deleted, Predicate<VersionVector> hasLoss, Consumer<Replica> closing) {
+            String space,
+            Cause cause,
+            Consumer<LoadedSpace> deletion,
+            Runnable deleted,
+            Predicate<VersionVector> hasLoss,
+            Consumer<Replica> closing) {
         Reason reason = switch (cause) {
             case ASKED, DELETED -> Reason.DELETED;
             case REVOKED -> Reason.REVOKED;
@@ -192,7 +198,7 @@ public final class SpaceHost implements Archive.Host {
         Replica copy = spaces.use(space, loaded -> {
             loaded.setDropping(new LoadedSpace.Dropping(reason, cause != Cause.ASKED, false, deleted, closing));
             try {
-                store.delete(space);
+                deletion.accept(loaded);
             } catch (RuntimeException failure) {
                 loaded.setDropping(null);
                 throw failure;

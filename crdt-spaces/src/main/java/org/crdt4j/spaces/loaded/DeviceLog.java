@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Withdrawal;
 import org.crdt4j.spaces.cache.Unconfirmed;
@@ -50,6 +51,12 @@ public final class DeviceLog {
     /** Returns the messages after the snapshot, without the content of withdrawn events. */
     public List<byte[]> changes() {
         return withdrawal.replacing(replacements).apply(changes);
+    }
+
+    /** Returns what tells the changes of the user from the content around them. It can still be used after the store has deleted the space. */
+    public OwnChanges.Sources sources(Settings settings, List<byte[]> notes) {
+        return new OwnChanges.Sources(
+                withdrawal.replacing(replacements).apply(asWritten()), notes, settings.replica(loaded.name()));
     }
 
     private List<byte[]> asWritten() {

@@ -714,15 +714,20 @@ public final class LoadedSpace extends Cached {
             if (drop != null) {
                 drop.closing.accept(replica);
             } else if (settings.isClient() && isDeleted() && !unconfirmed.isEmpty()) {
-                Map<ReplicaId, Long> stored = new HashMap<>();
-                replica.version().forEach(stored::put);
-                stored.put(replica.id(), unconfirmed.lastStored(replica.id()));
-                stored.values().removeIf(event -> event == 0);
-                wiring.deletedByAnother(name, replica, VersionVector.copyOf(stored));
+                wiring.deletedByAnother(name, replica, storedVersion());
             }
         } catch (RuntimeException failure) { // onLost gets them all the same
             diagnostics.failed("the last changes of space '" + name + "' cannot be set aside", failure);
         }
+    }
+
+    /** Returns the version of the replica without the events of its own that the store has not confirmed. */
+    public VersionVector storedVersion() {
+        Map<ReplicaId, Long> stored = new HashMap<>();
+        replica.version().forEach(stored::put);
+        stored.put(replica.id(), unconfirmed.lastStored(replica.id()));
+        stored.values().removeIf(event -> event == 0);
+        return VersionVector.copyOf(stored);
     }
 
     /** Tells the application if this copy has changes that the store will not get, unless it has been told of them. */

@@ -116,6 +116,13 @@ public final class LogRead {
         return !replacements.isEmpty();
     }
 
+    /** Returns all messages, without the content of withdrawn events. The replica only lends its codec. */
+    public List<byte[]> messages(Replica replica) {
+        List<byte[]> all =
+                parts.stream().flatMap(part -> part.messages.stream()).toList();
+        return Withdrawal.of(replica).replacing(replacements).apply(all);
+    }
+
     /** Applies all that a replica takes; returns null if that is everything. */
     public @Nullable Refused applyTo(Replica replica) {
         List<Part> left = new ArrayList<>(0);

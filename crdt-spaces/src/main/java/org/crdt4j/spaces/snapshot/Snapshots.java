@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
@@ -38,6 +39,7 @@ public final class Snapshots {
     private final Copies copies;
     private final Archive archive;
     private final Predicate<String> hasUnsent;
+    private final BiConsumer<String, LogRead> beforeSnapshot;
     private final Diagnostics diagnostics;
     private final Jobs jobs;
     private final Set<String> required = ConcurrentHashMap.newKeySet();
@@ -49,6 +51,7 @@ public final class Snapshots {
             LoadedSpaces spaces,
             Archive archive,
             Predicate<String> hasUnsent,
+            BiConsumer<String, LogRead> beforeSnapshot,
             Executor executor,
             Diagnostics diagnostics) {
         this.store = store;
@@ -56,6 +59,7 @@ public final class Snapshots {
         copies = new Copies(settings);
         this.archive = archive;
         this.hasUnsent = hasUnsent;
+        this.beforeSnapshot = beforeSnapshot;
         this.diagnostics = diagnostics;
         jobs = new Jobs(executor, this::make, failure -> diagnostics.failed("a snapshot cannot be made now", failure));
     }
@@ -87,10 +91,12 @@ public final class Snapshots {
         LogRead whole = new LogRead(store, space, 0);
         long bytes = whole.snapshotBytes;
         if (LogTail.isWorthASnapshot(whole) || (isRequired && whole.changes > 0)) {
-            LogRead source = fromMemory(space, whole);
+            LogRead source =
+                    hasUnsent.test(space) ? whole : fromMemory(space, whole); // a client notes what the log has
             if (isPutOff(space, Math.max(tail, whole.changeBytes))) { // the application has made a change meanwhile
                 return;
             }
+            beforeSnapshot.accept(space, whole);
             List<byte[]> state = copies.stateOf(space, source, copy -> compact(space, copy));
             if (archive.snapshot(store, space, source.head, Entries.pack(state))) {
                 Takeovers.prune(store, space, whole.head.generation());

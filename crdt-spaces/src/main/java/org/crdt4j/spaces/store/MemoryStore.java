@@ -84,6 +84,14 @@ public final class MemoryStore implements Store {
     }
 
     @Override
+    public long size(String space) {
+        Log log = read(space, 0);
+        Snapshot snapshot = log.snapshot();
+        return (snapshot == null ? 0 : snapshot.data().length)
+                + log.entries().stream().mapToLong(entry -> entry.data().length).sum();
+    }
+
+    @Override
     public synchronized Map<String, Head> heads(Collection<String> spaces) {
         Map<String, Head> heads = new HashMap<>();
         spaces.forEach(space -> heads.put(space, log(space).head()));
@@ -112,13 +120,31 @@ public final class MemoryStore implements Store {
 
     @Override
     public Head delete(String space) {
+        Head head = beginGeneration(space);
+        listeners.forEach(listener -> listener.changed(space, head.tag(), 0));
+        return head;
+    }
+
+    @Override
+    public boolean delete(String space, Head expected, String otherSpace, Map<String, byte @Nullable []> writes) {
+        writes.keySet().forEach(Store::checkName);
         Head head;
         synchronized (this) {
-            head = new Head(log(space).head().generation() + 1, 0, random.nextLong());
-            logs.put(space, new MemoryLog(head));
-            report(space, head);
+            MemoryLog other = log(otherSpace);
+            if (!log(space).head().equals(expected)) {
+                return false;
+            }
+            write(otherSpace, other, writes);
+            head = beginGeneration(space);
         }
         listeners.forEach(listener -> listener.changed(space, head.tag(), 0));
+        return true;
+    }
+
+    private synchronized Head beginGeneration(String space) {
+        Head head = new Head(log(space).head().generation() + 1, 0, random.nextLong());
+        logs.put(space, new MemoryLog(head));
+        report(space, head);
         return head;
     }
 
@@ -139,6 +165,11 @@ public final class MemoryStore implements Store {
         if (!Arrays.equals(mark(space, name), expected) || log.head().generation() != generation) {
             return false;
         }
+        write(space, log, writes);
+        return true;
+    }
+
+    private void write(String space, MemoryLog log, Map<String, byte @Nullable []> writes) {
         logs.put(space, log);
         for (Map.Entry<String, byte @Nullable []> write : writes.entrySet()) {
             byte[] value = write.getValue();
@@ -148,7 +179,6 @@ public final class MemoryStore implements Store {
                 log.marks.put(write.getKey(), value);
             }
         }
-        return true;
     }
 
     @Override

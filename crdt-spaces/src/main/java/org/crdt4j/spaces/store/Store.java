@@ -102,6 +102,14 @@ public interface Store extends AutoCloseable {
      */
     Log read(String space, long after);
 
+    /**
+     * Returns about how many bytes a load of a space would read, without reading them. Large spaces are loaded in turn, so that many loads
+     * at once do not exhaust the heap. The default returns 0, so all are loaded at once.
+     */
+    default long size(String space) {
+        return 0;
+    }
+
     /** Returns the head of each of these spaces; {@link Head#NONE} for one that was never written. */
     Map<String, Head> heads(Collection<String> spaces);
 
@@ -127,6 +135,29 @@ public interface Store extends AutoCloseable {
 
     /** Deletes the changes, snapshot and marks of a space, and returns its new head: position 0 of the next generation. */
     Head delete(String space);
+
+    /**
+     * Deletes a space if it has some head, and writes marks of another space in the same commit. A client sets unsent changes aside in this
+     * way. Override the default if the store serves clients: it takes several steps, so it may delete a change that is committed between them.
+     *
+     * @param writes the marks by name; null deletes one
+     * @return false, with nothing changed, if the space has another head
+     */
+    default boolean delete(String space, Head expected, String otherSpace, Map<String, byte @Nullable []> writes) {
+        Map<String, Head> heads = heads(List.of(space, otherSpace));
+        if (!expected.equals(heads.get(space))) {
+            return false;
+        }
+        if (!writes.isEmpty()) {
+            int generation = heads.getOrDefault(otherSpace, Head.NONE).generation();
+            String name = writes.keySet().iterator().next();
+            if (!mark(otherSpace, generation, name, mark(otherSpace, name), writes)) {
+                throw new StoreException("the marks of '" + otherSpace + "' have changed meanwhile", null);
+            }
+        }
+        delete(space);
+        return true;
+    }
 
     /**
      * Returns the value of a mark, or null. A mark is named data beside a space: a part of its history, the cursor of a client, the user of an

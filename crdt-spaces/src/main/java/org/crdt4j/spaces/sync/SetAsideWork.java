@@ -28,8 +28,8 @@ public interface SetAsideWork {
 
     /**
      * Returns the objects with only what these changes have written: the entries that were put, the fields that were set, the text that was
-     * typed. What the server already had is absent. A counter is an exception: it may include earlier counts of this device that the
-     * server has stored, so do not add its value again.
+     * typed, the amounts that were counted. What the server already had is absent. An edited item of a list that merges by id has its id and the
+     * changed fields; the other components of its record have their defaults.
      *
      * @return a copy in memory, for reading
      * @throws IllegalStateException if the work has been discarded, or has returned to its space

@@ -5,7 +5,8 @@ package org.crdt4j.spaces.sync;
  * How a space on a device stands to the server.
  *
  * @param state what is going on
- * @param hasUnsent whether the device has changes that the server has not confirmed
+ * @param hasUnsent whether the device has changes that the server has not confirmed. They include {@linkplain SetAsideWork work that
+ *     was set aside} while that awaits access
  * @param doneBytes how much of the present upload or download has arrived
  * @param totalBytes its size; 0 if there is none
  * @param reason why the space is offline, refused or denied, for a log; otherwise empty. {@link SyncReport#reason} has its kind

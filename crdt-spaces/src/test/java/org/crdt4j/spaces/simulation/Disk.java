@@ -150,7 +150,7 @@ final class Disk {
             if (WRITES.contains(method.getName())) {
                 writes.add(new Write(model.moment(), method, Arrays.asList(arguments), tag));
             }
-            if (method.getName().equals("delete")) {
+            if (method.getName().equals("delete") && !Boolean.FALSE.equals(result)) {
                 onDelete.accept((String) arguments[0]);
             } else if (method.getName().equals("append") && losesAnswers) {
                 throw new StoreException("the answer is lost", null);

@@ -248,7 +248,7 @@ final class ClientsTest {
         assertEquals(
                 Set.of("milk", "beer"), bob.losses().get(0).copy().set("items").elements());
         assertFalse(bob.cable().frames.stream().anyMatch(Frame.State.class::isInstance));
-        assertFalse(bob.await("list", State.DENIED).hasUnsent());
+        assertTrue(bob.await("list", State.DENIED).hasUnsent(), "the work awaits access");
     }
 
     @Test

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
@@ -208,6 +210,11 @@ final class SetAsideTest {
         grant(Access.READ);
         assertEquals(Set.of("secret item", "obsolete"), items(bob.synced("job")));
         onlyWork(bob, Kind.NO_ACCESS);
+        for (SyncReport report :
+                List.of(bob.space("job").sync().report(), bob.spaces().sync().report())) {
+            assertEquals(State.REFUSED, report.state());
+            assertTrue(report.hasReason(Kind.READ_ONLY) && report.status().hasUnsent(), report.toString());
+        }
         assertEquals(Kind.NO_ACCESS, ReportsTest.kindOf(bob.spaces().sync().sendAll(Duration.ofHours(1))));
 
         bob.goOffline("job");
@@ -215,6 +222,52 @@ final class SetAsideTest {
         bob.goOnline();
         until(() -> items(server.space("job")).contains("ladder"));
         bob.synced("job");
+        assertServerHasBoth();
+    }
+
+    @Test
+    void workIsUnsentFromItsChangeUntilTheServerHasItOrItIsDiscarded() {
+        bobWorksOffline();
+        SpaceSync sync = bob.space("job").sync();
+        List<SyncReport> wrong = new CopyOnWriteArrayList<>();
+        /* The client waits for each frame that it sends, so this sees the status between its steps. */
+        bob.cable().mend();
+        bob.cable().cutAt(frame -> {
+            for (SyncReport report : List.of(sync.report(), bob.spaces().sync().report())) {
+                if (!report.status().hasUnsent() && !items(server.space("job")).contains("ladder")) {
+                    wrong.add(report);
+                }
+            }
+            return false;
+        });
+        devices.access.put("bob job", Access.NONE);
+        until(() -> {
+            bob.spaces().reconnect();
+            return sync.status().state() == State.DENIED;
+        });
+        assertTrue(sync.status().hasUnsent());
+        grant(Access.WRITE);
+        until(() -> !sync.status().hasUnsent());
+        assertServerHasBoth();
+        assertEquals(List.of(), wrong);
+
+        bob.goOffline("job");
+        stored(bob.space("job"), () -> add(bob.space("job"), "rope"));
+        revoke();
+        Device again = restart(bob, "bob");
+        assertTrue(again.spaces().sync().report().status().hasUnsent());
+        onlyWork(again, Kind.NO_ACCESS).discard();
+        assertFalse(again.spaces().sync().report().status().hasUnsent());
+    }
+
+    @Test
+    void workThatAwaitsAccessKeepsItsSpaceSynchronised() {
+        bobWorksOffline();
+        revoke();
+        bob.space("job").sync().deleteFromDevice();
+        assertTrue(bob.spaces().sync().report().status().hasUnsent());
+        grant(Access.WRITE);
+        until(() -> bob.spaces().sync().report().state() == State.STORED);
         assertServerHasBoth();
     }
 
@@ -269,19 +322,55 @@ final class SetAsideTest {
         assertEquals(List.of(), ann.spaces().sync().setAside());
     }
 
-    @Test
-    void aChangeThatIsMadeWhileTheSpaceLeavesIsKeptToo() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aChangeThatIsStoredWhileTheSpaceLeavesIsInTheSameCommit(boolean isOfAnotherProgram) {
         bobWorksOffline();
+        Cable noNetwork = new Cable(server.endpoint());
+        noNetwork.cut();
+        Device writer = isOfAnotherProgram ? devices.device(() -> "bob", noNetwork, bob.store()) : bob;
         Line.Held deletion = bob.line().holdBefore("delete");
         devices.access.put("bob job", Access.NONE);
         bob.goOnline();
         deletion.awaitArrival();
-        stored(bob.space("job"), () -> add(bob.space("job"), "rope"));
+        stored(writer.space("job"), () -> add(writer.space("job"), "rope"));
+        if (isOfAnotherProgram) {
+            writer.spaces().close();
+        }
         deletion.resume();
-        until(() -> bob.spaces().sync().setAside().size() == 2);
+        bob.await("job", State.DENIED);
+        assertEquals(
+                Set.of("ladder", "rope"),
+                onlyWork(bob, Kind.NO_ACCESS).read().set("items").elements());
 
         grant(Access.WRITE);
         until(() -> items(server.space("job")).equals(Set.of("secret item", "ladder", "rope")));
+    }
+
+    @Test
+    void aChangeThatTheDeviceCanNoLongerStoreIsSetAsideToo() {
+        bobWorksOffline();
+        Space job = bob.space("job");
+        Line.Held deletion = bob.line().holdBefore("delete");
+        devices.access.put("bob job", Access.NONE);
+        bob.goOnline();
+        deletion.awaitArrival();
+        Line.Held commit = bob.line().holdCommitOfChanges();
+        job.counter("hours").increment(4);
+        commit.awaitArrival();
+        deletion.resume();
+        bob.await("job", State.DENIED);
+        commit.resume();
+        until(() -> job.sync().report().setAside() == 2);
+        assertEquals(
+                Set.of(3L, 4L),
+                job.sync().setAside().stream()
+                        .map(work -> work.read().counter("hours").value())
+                        .collect(Collectors.toSet()));
+
+        grant(Access.WRITE);
+        until(() -> !job.sync().status().hasUnsent());
+        assertEquals(7, server.space("job").counter("hours").value());
     }
 
     @Test

@@ -88,10 +88,8 @@ interface Dialect {
     /** Gives the next numbers of the feed to changed spaces, first to those that were reported longest ago. */
     void advanceFeed() throws SQLException;
 
-    /** Deletes a space in a transaction, and returns its new head. */
-    default Head delete(String space, long tag) throws SQLException {
-        return transaction(session -> Logs.delete(session, space, tag));
-    }
+    /** Removes what the files of the database still hold of a space that was deleted, if that is possible. */
+    default void eraseDeleted() {}
 
     /** Gives the room of deleted data back to the file system, if the database does not do that by itself. */
     default void shrink() {}

@@ -139,6 +139,12 @@ public final class JdbcStore implements Store {
     }
 
     @Override
+    public long size(String space) {
+        Store.checkName(space);
+        return query("read the size of a space", session -> Logs.size(session, space));
+    }
+
+    @Override
     public Map<String, Head> heads(Collection<String> spaces) {
         List<String> names = spaces.stream().map(Store::checkSpace).toList();
         Map<String, Head> heads = call("read the heads of spaces", ready -> ready.heads(names));
@@ -171,13 +177,38 @@ public final class JdbcStore implements Store {
     public Head delete(String space) {
         Store.checkSpace(space);
         long tag = JdbcLease.RANDOM.nextLong();
-        Head head = call("delete a space", ready -> {
-            Head deleted = ready.delete(space, tag);
-            ready.announceDeletion(space, tag);
-            return deleted;
-        });
-        listeners.changed(space, tag, 0);
+        Head head = call("delete a space", ready -> ready.transaction(session -> Logs.delete(session, space, tag)));
+        deleted(space, tag);
         return head;
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // does not see the annotation of the values in the class file of the interface
+    public boolean delete(String space, Head expected, String otherSpace, Map<String, byte @Nullable []> writes) {
+        Store.checkName(space);
+        Store.checkName(otherSpace);
+        writes.keySet().forEach(Store::checkName);
+        long tag = JdbcLease.RANDOM.nextLong();
+        Session.Work<Boolean> deletion = session -> {
+            if (!Logs.lock(session, space).equals(expected)) {
+                return false;
+            }
+            Logs.writeMarks(session, otherSpace, writes);
+            Head unused = Logs.delete(session, space, tag);
+            return true;
+        };
+        boolean isDeleted = call("delete a space", ready -> ready.transaction(deletion));
+        if (isDeleted) {
+            deleted(space, tag);
+        }
+        return isDeleted;
+    }
+
+    private void deleted(String space, long tag) {
+        Dialect ready = Objects.requireNonNull(dialect.get());
+        ready.eraseDeleted();
+        ready.announceDeletion(space, tag);
+        listeners.changed(space, tag, 0);
     }
 
     @Override

@@ -106,6 +106,17 @@ final class Logs {
         };
     }
 
+    /** Both databases know the length of a value without reading it. */
+    static long size(Session session, String space) throws SQLException {
+        return session.query(
+                        "select (select coalesce(sum(length(data)), 0) from crdt_snapshot where space = ?)"
+                                + " + (select coalesce(sum(length(data)), 0) from crdt_change where space = ?)",
+                        row -> row.getLong(1),
+                        space,
+                        space)
+                .get(0);
+    }
+
     static List<String> list(Session session, String prefix, String after, int limit) throws SQLException {
         return session.query(
                 "select space from crdt_space where space >= ? and space < ? and space <> ? and pos > 0 order by space limit ?",
@@ -134,6 +145,32 @@ final class Logs {
         session.update("delete from crdt_snapshot where space = ?", space);
         session.update("delete from crdt_mark where space = ?", space);
         return heads.get(0);
+    }
+
+    /** Locks a space until the transaction ends, and returns its head. */
+    static Head lock(Session session, String space) throws SQLException {
+        return session.query(
+                        "insert into crdt_space (space) values (?) on conflict (space) do update set pos = crdt_space.pos"
+                                + " returning generation, pos, tag",
+                        Logs::head,
+                        space)
+                .get(0);
+    }
+
+    /** Writes marks in a transaction. Null deletes one. */
+    static void writeMarks(Session session, String space, Map<String, byte @Nullable []> writes) throws SQLException {
+        for (Map.Entry<String, byte @Nullable []> write : writes.entrySet()) {
+            if (write.getValue() == null) {
+                session.update("delete from crdt_mark where space = ? and name = ?", space, write.getKey());
+            } else {
+                session.update(
+                        "insert into crdt_mark (space, name, data) values (?, ?, ?)"
+                                + " on conflict (space, name) do update set data = excluded.data",
+                        space,
+                        write.getKey(),
+                        write.getValue());
+            }
+        }
     }
 
     static byte @Nullable [] mark(Session session, String space, String name) throws SQLException {

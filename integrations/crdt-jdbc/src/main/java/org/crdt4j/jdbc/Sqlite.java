@@ -77,10 +77,8 @@ final class Sqlite implements Dialect {
     }
 
     @Override
-    public Head delete(String space, long tag) throws SQLException {
-        Head head = Dialect.super.delete(space, tag);
+    public void eraseDeleted() {
         withFreePages(FreePages::erase);
-        return head;
     }
 
     @Override
@@ -248,13 +246,7 @@ final class Sqlite implements Dialect {
                     || !Arrays.equals(Logs.mark(session, space, name), expected)) {
                 return false;
             }
-            for (Map.Entry<String, byte @Nullable []> write : writes.entrySet()) {
-                if (write.getValue() == null) {
-                    session.update("delete from crdt_mark where space = ? and name = ?", space, write.getKey());
-                } else {
-                    session.update(PUT_MARK, space, write.getKey(), write.getValue());
-                }
-            }
+            Logs.writeMarks(session, space, writes);
             return true;
         });
     }

@@ -6,6 +6,7 @@ import static org.crdt4j.testkit.store.Trial.bytes;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,7 @@ final class LogRules {
         rules.put("BatchesAreWhole", LogRules::batchesAreWhole);
         rules.put("SnapshotsReplaceOnlyWhatTheyHave", LogRules::snapshotsReplaceOnlyWhatTheyHave);
         rules.put("DeletionBeginsAGeneration", LogRules::deletionBeginsAGeneration);
+        rules.put("DeletionWithMarksNeedsTheHead", LogRules::deletionWithMarksNeedsTheHead);
         rules.put("NamesAreText", LogRules::namesAreText);
         rules.put("BadNamesAreRefused", LogRules::badNamesAreRefused);
         rules.put("ReadersPassNoChange", LogRules::readersPassNoChange);
@@ -135,6 +137,26 @@ final class LogRules {
         t.equal("the new generation starts anew", "1=new 2=newer", t.read("s", 0));
         t.equal("an unknown space can be deleted", 1, t.store.delete("unknown").generation());
         t.equal("generations count the deletions", 2, t.store.delete("s").generation());
+    }
+
+    @SuppressWarnings("NullAway") // does not see that the values of the map may be null
+    private static void deletionWithMarksNeedsTheHead(Trial t) throws FencedException {
+        Head earlier = t.write("s", "a");
+        Head head = t.write("s", "b");
+        t.store.mark("other", 0, "old", null, Map.of("old", bytes("1"), "kept", bytes("1")));
+        Map<String, byte[]> writes = new HashMap<>(Map.of("kept", bytes("2")));
+        writes.put("old", null);
+        t.holds("an earlier head is refused", !t.store.delete("s", earlier, "other", writes));
+        t.equal("the space then stays", "1=a 2=b", t.read("s", 0));
+        t.equal("the marks then stay", "1", Trial.text(t.store.mark("other", "kept")));
+        t.holds("the present head is accepted", t.store.delete("s", head, "other", writes));
+        Head deleted = t.store.read("s", 0).head();
+        t.equal("the space is deleted", new Head(1, 0, deleted.tag()), deleted);
+        t.equal("a mark is written", "2", Trial.text(t.store.mark("other", "kept")));
+        t.holds("a mark is deleted", t.store.mark("other", "old") == null);
+        t.holds("a head of another generation is refused", !t.store.delete("s", head, "other", Map.of()));
+        t.holds("an unknown space has its own head", !t.store.delete("unknown", head, "other", Map.of()));
+        t.holds("an unknown space can be deleted", t.store.delete("unknown", Head.NONE, "other", Map.of()));
     }
 
     private static void namesAreText(Trial t) throws FencedException {

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.upload.DotlessChanges;
+import org.crdt4j.replica.upload.Surroundings;
+
+/**
+ * Changes that a client keeps apart from their replica, since the server has not stored them.
+ *
+ * @param from the version on which they were made
+ * @param to the version of the replica when they were taken
+ * @param objects the sorted names of the changed objects
+ * @param messages the changes, for a replica that has the first version
+ * @param surroundings what is needed beside them to {@linkplain #readable read them alone}; it is never sent
+ */
+@InternalApi
+public record OwnChanges(
+        VersionVector from, VersionVector to, Set<String> objects, List<byte[]> messages, List<byte[]> surroundings) {
+
+    /** No changes. */
+    public static final OwnChanges NONE =
+            new OwnChanges(VersionVector.empty(), VersionVector.empty(), Set.of(), List.of(), List.of());
+
+    private static final int PART_BYTES = 1 << 20;
+
+    /**
+     * What tells the changes from the content that was there before.
+     *
+     * @param log the messages of the replica, oldest first; it may lack the latest ones
+     * @param notes what {@link #notes} has returned for the snapshot in that log; perhaps none
+     * @param settings of a replica that can read that log
+     */
+    @InternalApi
+    public record Sources(List<byte[]> log, List<byte[]> notes, ReplicaBuilder settings) {}
+
+    /** Takes all changes beyond a version. Like an {@linkplain ReplicaLog#upload upload}, this may make events. */
+    public static OwnChanges since(Replica replica, VersionVector from, Sources sources) {
+        return ReplicaLog.of(replica)
+                .atomically(() -> of(replica, from, messagesSince(replica, from, sources), sources, from::covers));
+    }
+
+    /* If the changes cannot be separated, it is better to keep too much than to lose one. */
+    private static List<byte[]> messagesSince(Replica replica, VersionVector from, Sources sources) {
+        try {
+            VersionVector seen = replica.state().received().complete(from);
+            return replica.uploads().toKeep(seen, PART_BYTES, sources.log, () -> dotless(replica, seen, sources));
+        } catch (CrdtException unreadable) {
+            return replica.deltasSince(from);
+        }
+    }
+
+    private static DotlessChanges dotless(Replica replica, VersionVector from, Sources sources) {
+        List<byte[]> messages = new ArrayList<>(sources.notes);
+        messages.addAll(sources.log);
+        return new DotlessChanges(replica.state().codec(), replica.knownTypes(), from, messages);
+    }
+
+    /** Takes some pushes that the replica has, and that its log has singly. */
+    public static OwnChanges ofPushes(Replica replica, VersionVector from, List<byte[]> messages, Sources sources) {
+        return ReplicaLog.of(replica).atomically(() -> of(replica, from, messages, sources, any -> true));
+    }
+
+    private static OwnChanges of(
+            Replica replica, VersionVector from, List<byte[]> messages, Sources sources, Predicate<Dot> isEarlier) {
+        List<byte[]> found = new ArrayList<>();
+        try {
+            Surroundings surroundings = surroundings(replica, messages);
+            found.addAll(surroundings.outlines(replica.state()));
+            if (surroundings.hasCounters()) {
+                found.addAll(earlierCounts(surroundings, sources, isEarlier));
+            }
+        } catch (CrdtException beyondALimit) {
+            // The changes must be kept in any case. They can still be sent, and show less.
+        }
+        return new OwnChanges(from, replica.version(), ReplicaLog.of(replica).objectsIn(messages), messages, found);
+    }
+
+    /**
+     * Returns what a snapshot of a log would lose of the changes beyond a version: the deltas of objects without dots, and the earlier totals
+     * of counters. It replaces the earlier notes.
+     */
+    public static List<byte[]> notes(VersionVector from, Sources sources) {
+        try (Replica reader = sources.settings.open()) {
+            Surroundings surroundings = surroundings(
+                    reader,
+                    Surroundings.pushesBeyond(from, sources.log, reader.state().codec()));
+            List<byte[]> notes = new ArrayList<>(dotless(reader, from, sources).toMessages());
+            notes.addAll(earlierCounts(surroundings, sources, from::covers));
+            return notes;
+        }
+    }
+
+    private static List<byte[]> earlierCounts(Surroundings surroundings, Sources sources, Predicate<Dot> isEarlier) {
+        List<byte[]> counts = new ArrayList<>(sources.notes);
+        if (surroundings.hasCounters()) {
+            try (Replica earlier = sources.settings.open()) {
+                surroundings.logBefore(sources.log).forEach(message -> replay(earlier, message));
+                counts.addAll(surroundings.earlierCounts(earlier.state(), isEarlier));
+            }
+        }
+        return surroundings.countsIn(counts);
+    }
+
+    private static void replay(Replica replica, byte[] message) {
+        try {
+            Reaction unused = ReplicaLog.of(replica).replayOne(message);
+        } catch (CrdtException unreadable) {
+            // Only the counters of this message are affected, and they are then read with their totals.
+        }
+    }
+
+    /**
+     * Returns changes in the form in which an empty replica shows them, once it has {@linkplain ReplicaLog#skipTo skipped} to their first
+     * version. Counters have only the amounts of these changes, edited items of lists exist, and operations wait for no others.
+     *
+     * @param reader lends its codec and its types
+     */
+    public static List<byte[]> readable(Replica reader, List<byte[]> messages, List<byte[]> surroundings) {
+        return surroundings(reader, messages).readable(surroundings);
+    }
+
+    private static Surroundings surroundings(Replica replica, List<byte[]> messages) {
+        return new Surroundings(replica.state().codec(), replica.knownTypes(), messages);
+    }
+}

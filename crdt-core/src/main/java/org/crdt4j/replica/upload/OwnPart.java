@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.upload;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.counter.CountStore;
+import org.crdt4j.counter.PnCounter;
+import org.crdt4j.counter.Rights;
+import org.crdt4j.counter.Tally;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.document.EditedItems;
+import org.crdt4j.document.FieldStore;
+import org.crdt4j.map.KeyStore;
+import org.crdt4j.op.OperationLog;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.sequence.SequenceStore;
+
+/**
+ * Makes the delta of one object show what its author has done, when it is applied to an empty object.
+ *
+ * <p>The delta of a counter has the running total of its author, so the total before it has to be subtracted. An edited item of a list that
+ * merges by id exists only through its addition, which the delta lacks, so the item gets an outline: its id and a position.
+ */
+final class OwnPart {
+
+    private OwnPart() {}
+
+    /** Whether a delta continues a count: that of a counter, or that of the elements of an operation-based text or list. */
+    static boolean hasCounters(ObjectDelta<?, ?, ?> changes) {
+        return changes.delta instanceof Causal<?> causal
+                ? !collect(
+                                causal.store(),
+                                causal.store(),
+                                (own, same) -> own instanceof CountStore ? own : own.bottom())
+                        .isEmpty()
+                : hasTotals(changes.delta) || isSequence(changes.delta);
+    }
+
+    private static boolean isSequence(Object delta) {
+        return delta instanceof OperationLog<?, ?> log
+                && log.base().state() instanceof Causal<?> state
+                && state.store() instanceof SequenceStore;
+    }
+
+    private static boolean hasTotals(Object delta) {
+        return delta instanceof Tally || delta instanceof PnCounter.Tallies || delta instanceof Rights;
+    }
+
+    /** Returns the totals that an earlier object has for the counters of a delta, as far as their events precede that delta. */
+    static ObjectDelta<?, ?, ?> earlierCounts(
+            ObjectDelta<?, ?, ?> changes, ObjectEntry<?, ?, ?> earlier, Predicate<Dot> isEarlier) {
+        if (changes.delta instanceof Causal<?>) {
+            return collect(
+                    changes,
+                    earlier,
+                    (own, before) -> own instanceof CountStore counts
+                            ? counts.resetTo((CountStore) before, isEarlier)
+                            : own.bottom());
+        }
+        VersionVector clock = earlier.clock().vector();
+        boolean isWhollyEarlier =
+                clock.origins().stream().allMatch(origin -> isEarlier.test(new Dot(origin, clock.get(origin))));
+        if (isWhollyEarlier && isSequence(changes.delta)) {
+            Causal<?> state =
+                    (Causal<?>) earlier.operations().orElseThrow().object().state();
+            return changes.with(predecessors((OperationLog<?, ?>) changes.delta, state));
+        } else if (isWhollyEarlier && hasTotals(changes.delta)) { // this leaves only the origins of the delta
+            return changes.with(minus(changes.delta, minus(changes.delta, earlier.hold(Crdt::state))));
+        }
+        return changes.with(changes.type.bottom());
+    }
+
+    /* The earlier elements count as removed, so inserts beside them go to the start. */
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the state is that of the log's object
+    private static Object predecessors(OperationLog log, Causal earlier) {
+        return log.predecessors(new Causal(earlier.store().bottom(), earlier.context()));
+    }
+
+    /** Returns what lets the operations of a delta take effect without those on which they build; empty for another delta. */
+    static ObjectDelta<?, ?, ?> predecessors(ObjectDelta<?, ?, ?> changes) {
+        return changes.with(
+                changes.delta instanceof OperationLog<?, ?> log ? predecessors(log) : changes.type.bottom());
+    }
+
+    private static <S extends Delta<S>> Object predecessors(OperationLog<?, S> log) {
+        return log.predecessors(log.base().state());
+    }
+
+    /** Returns the outlines of the items that a delta edits in an object, as events of the identity of the contexts. */
+    static ObjectDelta<?, ?, ?> outline(
+            ObjectDelta<?, ?, ?> changes, ObjectEntry<?, ?, ?> now, Supplier<ReplicaContext> contexts) {
+        if (!(changes.delta instanceof Causal<?>)) {
+            return changes.with(changes.type.bottom());
+        }
+        EditedItems items = new EditedItems(contexts);
+        return collect(changes, now, items::outline);
+    }
+
+    /**
+     * Combines one of the deltas of an object with what was found for them.
+     *
+     * @param isLast whether the others are applied before it
+     */
+    static ObjectDelta<?, ?, ?> readable(ObjectDelta<?, ?, ?> part, ObjectDelta<?, ?, ?> found, boolean isLast) {
+        if (hasTotals(part.delta)) {
+            return part.with(minus(part.delta, found.delta));
+        }
+        return isLast || !(part.delta instanceof Causal<?>) ? part.join(found) : part;
+    }
+
+    private static Object minus(Object totals, Object earlier) {
+        if (totals instanceof PnCounter.Tallies both) {
+            PnCounter.Tallies before = (PnCounter.Tallies) earlier;
+            return new PnCounter.Tallies(
+                    both.ups().minus(before.ups()), both.downs().minus(before.downs()));
+        }
+        return totals instanceof Tally tally ? tally.minus((Tally) earlier) : ((Rights) totals).minus((Rights) earlier);
+    }
+
+    private static ObjectDelta<?, ?, ?> collect(
+            ObjectDelta<?, ?, ?> changes, ObjectEntry<?, ?, ?> object, BinaryOperator<DotStore<?>> finder) {
+        DotStore<?> whole = object.hold(live -> ((CausalCrdt<?, ?>) live).frozenStore());
+        return changes.adding(collect(((Causal<?>) changes.delta).store(), whole, finder));
+    }
+
+    /* Calls a function for each store of a delta that the object has too, and puts its results in their places. */
+    @SuppressWarnings({"unchecked", "rawtypes"}) // both stores, and what is found for them, are of one kind
+    private static DotStore<?> collect(DotStore<?> own, DotStore<?> whole, BinaryOperator<DotStore<?>> finder) {
+        if (own instanceof KeyStore<?> key) {
+            return new KeyStore(DotSet.empty(), collect(key.child(), ((KeyStore<?>) whole).child(), finder));
+        } else if (own instanceof FieldStore field) {
+            return new FieldStore(field.kind(), collect(field.content(), ((FieldStore) whole).content(), finder));
+        }
+        DotStore<?> here = finder.apply(own, whole);
+        if (!(own instanceof DotMap<?, ?> map)) {
+            return here;
+        }
+        List<Object> keys = new ArrayList<>();
+        List<DotStore<?>> stores = new ArrayList<>();
+        map.forEach((key, child) -> {
+            DotStore<?> other = ((DotMap<?, ?>) whole).get(key);
+            DotStore<?> found = other == null ? child.bottom() : collect(child, other, finder);
+            if (!found.isEmpty()) {
+                keys.add(key);
+                stores.add(found);
+            }
+        });
+        DotStore<?> below = keys.isEmpty() ? DotMap.nothingTouched() : DotMap.of(keys, (List) stores, true);
+        return here.isEmpty()
+                ? below
+                : new Causal(here.addition(), CausalContext.of(here))
+                        .join(new Causal(below, CausalContext.of(below)))
+                        .store();
+    }
+}

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.lang.System.Logger.Level;
+import java.util.List;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.OwnChanges;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.spaces.loaded.DeviceLog;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes one space from the device, and sets its unsent changes aside. Both are one commit, which fails if the log has grown since the changes
+ * were taken from it. So whenever the program ends, each change that the device has stored is either in the space or set aside.
+ *
+ * <p>The application may change the loaded copy until that is closed. The store refuses these changes, so they become a second piece of work.
+ * The client's queue owns this, except where a method says otherwise.
+ */
+final class Departure {
+
+    /**
+     * What was taken from the loaded copy.
+     *
+     * @param version the events that are set aside, or that the server has
+     * @param edits the count of the local changes at that moment
+     */
+    private record Taken(
+            Store.Head head, VersionVector version, long edits, OwnChanges changes, OwnChanges.Sources sources) {}
+
+    private final Client client;
+    private final Track track;
+    private final SyncReason reason;
+    private final VersionVector atServer;
+    private final int generation;
+
+    /* The thread that closes the copy reads this. */
+    private volatile @Nullable Taken taken;
+
+    private Shelf.@Nullable Edit stored;
+
+    /** Prepares the departure of a space of which the server has some version. */
+    Departure(Client client, Track track, SyncReason reason, VersionVector atServer) {
+        this.client = client;
+        this.track = track;
+        this.reason = reason;
+        this.atServer = atServer;
+        generation = track.cursor.signed().generation();
+    }
+
+    /** Makes the store delete the space. */
+    void delete(LoadedSpace loaded) {
+        if (tryToDelete(loaded)) {
+            return;
+        }
+        /* An application that keeps writing would make each attempt fail, so it has to wait from now on. */
+        ReplicaLog.of(loaded.replica()).atomically(() -> {
+            boolean isDeleted = false;
+            while (!isDeleted) {
+                isDeleted = tryToDelete(loaded);
+            }
+            return true;
+        });
+    }
+
+    private boolean tryToDelete(LoadedSpace loaded) {
+        Taken now = ReplicaLog.of(loaded.replica()).atomically(() -> take(loaded));
+        taken = now;
+        if (now.head.generation() != loaded.generation().number()) {
+            return true;
+        }
+        stored = client.shelf.replaceSpace(track, now.head, now.version, reason, now.changes);
+        return stored != null;
+    }
+
+    private Taken take(LoadedSpace loaded) {
+        Replica replica = loaded.replica();
+        Store store = client.spaces.deviceStore();
+        LogRead rest = new LogRead(store, track.space, loaded.head().position());
+        if (rest.head.generation() != loaded.generation().number()) {
+            /* Another program has deleted the space, and has set aside all that was stored. */
+            OwnChanges.Sources none = noSources(client, track.space);
+            return new Taken(rest.head, loaded.storedVersion(), track.sentEdits, OwnChanges.NONE, none);
+        }
+        VersionVector before = replica.version();
+        LogRead.Refused unused = rest.applyTo(replica); // what another program has stored
+        client.otherPrograms.read(track.space, before, replica.version());
+        Taken last = taken;
+        if (last != null
+                && last.version.equals(replica.version())) { // taking the changes again might make events again
+            return new Taken(rest.head, last.version, last.edits, last.changes, last.sources);
+        }
+        OwnChanges.Sources sources = new DeviceLog(store, loaded)
+                .sources(client.spaces.settings(), UnsentNotes.read(store, track.space, atServer));
+        OwnChanges changes = client.tracks.hasOwnEvents(track, atServer, replica.version())
+                ? OwnChanges.since(replica, atServer.meet(replica.version()), sources)
+                : OwnChanges.NONE;
+        return new Taken(rest.head, replica.version(), track.edits.get(), changes, sources);
+    }
+
+    private static OwnChanges.Sources noSources(Client client, String space) {
+        return new OwnChanges.Sources(
+                List.of(), List.of(), client.spaces.settings().replica(space));
+    }
+
+    /** Shows the result in the reports, once the store has deleted the space. */
+    void show() {
+        Taken last = taken;
+        track.editsSetAside = last == null ? Track.NO_EDIT : last.edits;
+        if (stored == null) {
+            client.shelf.load(); // the work that the other program has set aside
+        } else {
+            client.shelf.show(stored);
+        }
+    }
+
+    /** Takes the loaded copy when it is closed, and sets aside what the application has changed until then. Thread-safe. */
+    void closing(Replica replica) {
+        Taken last = taken;
+        if (last == null) {
+            return;
+        }
+        try {
+            setAsideLate(client, track.space, reason, generation, replica, last.version, last.sources);
+        } finally {
+            client.post(() -> end(last));
+        }
+    }
+
+    private void end(Taken last) {
+        if (track.editsSetAside == last.edits) {
+            track.editsSetAside = Track.NO_EDIT;
+        }
+        if (track.hasUnsent()) { // the count may include changes of the closed copy
+            track.sentEdits = client.spaces.use(
+                    track.space,
+                    loaded -> ReplicaLog.of(loaded.replica())
+                            .atomically(
+                                    () -> loaded.replica().version().isEmpty() ? track.edits.get() : track.sentEdits));
+        }
+        client.rounds.publish(track);
+    }
+
+    /** Sets aside what a replica has beyond the stored version, since another program has deleted its space from the device. Thread-safe. */
+    static void deletedByAnother(Client client, String space, Replica closing, VersionVector stored) {
+        setAsideLate(client, space, Reasons.DROPPED_BY_ANOTHER, -1, closing, stored, noSources(client, space));
+    }
+
+    private static void setAsideLate(
+            Client client,
+            String space,
+            SyncReason reason,
+            int generation,
+            Replica closing,
+            VersionVector kept,
+            OwnChanges.Sources sources) {
+        long lastEvent = closing.version().get(closing.id());
+        if (lastEvent <= kept.get(closing.id())) {
+            return;
+        }
+        String key = "late " + closing.id() + " " + lastEvent;
+        OwnChanges late = OwnChanges.since(closing, kept, sources);
+        client.post(() -> {
+            try {
+                client.shelf.keep(space, key, reason, generation, late);
+            } catch (RuntimeException failure) { // onLost has got them
+                Client.LOGGER.log(Level.WARNING, "changes of space '" + space + "' cannot be set aside", failure);
+            }
+        });
+    }
+}
