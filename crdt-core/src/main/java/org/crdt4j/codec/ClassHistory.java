@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The order of the components in the source code does not matter.
  *
  * <p>The history also applies where the record is read from or written to a document. There a component keeps the field with its first name,
- * and paths, plain values and change reports use that name.
+ * and paths, plain values and change reports use that name. Put {@link #inDocuments} before the changes of such a record.
  *
  * <p>For a plain class, only {@link #renamed} is possible. Its fields have names like {@code Customer.city}, with the simple name of the
  * declaring class, so renaming a superclass is a change too.
@@ -41,8 +41,11 @@ public final class ClassHistory {
 
     private final List<Part> parts;
 
-    private ClassHistory(List<Part> parts) {
+    private final boolean isInDocuments;
+
+    private ClassHistory(List<Part> parts, boolean isInDocuments) {
         this.parts = List.copyOf(parts);
+        this.isInDocuments = isInDocuments;
     }
 
     /** The current status of a component. */
@@ -63,13 +66,15 @@ public final class ClassHistory {
      * @param isAdded whether it is missing in older values
      * @param absent its value in these
      * @param standIn the value that other replicas read if the component was removed
+     * @param earlyName its last name before {@link #inDocuments}; null if it was added after that
      */
     record Part(
             List<String> names,
             Fate fate,
             boolean isAdded,
             @Nullable Object absent,
-            @Nullable Object standIn) {
+            @Nullable Object standIn,
+            @Nullable String earlyName) {
 
         /** Returns the original name. */
         String first() {
@@ -81,14 +86,14 @@ public final class ClassHistory {
             return names.get(names.size() - 1);
         }
 
-        Part named(String newName) {
+        Part named(String newName, boolean isEarly) {
             List<String> longer = new ArrayList<>(names);
             longer.add(newName);
-            return new Part(List.copyOf(longer), fate, isAdded, absent, standIn);
+            return new Part(List.copyOf(longer), fate, isAdded, absent, standIn, isEarly ? newName : earlyName);
         }
 
         Part gone(Fate newFate, @Nullable Object newStandIn) {
-            return new Part(names, newFate, isAdded, absent, newStandIn);
+            return new Part(names, newFate, isAdded, absent, newStandIn, earlyName);
         }
     }
 
@@ -102,9 +107,25 @@ public final class ClassHistory {
         if (new HashSet<>(Arrays.asList(components)).size() < components.length) {
             throw new IllegalArgumentException("a name is repeated in " + Arrays.toString(components));
         }
-        return new ClassHistory(Arrays.stream(components)
-                .map(name -> new Part(List.of(name), Fate.PRESENT, false, null, null))
-                .toList());
+        return new ClassHistory(
+                Arrays.stream(components)
+                        .map(name -> new Part(List.of(name), Fate.PRESENT, false, null, null, name))
+                        .toList(),
+                false);
+    }
+
+    /**
+     * Declares that the following changes apply to documents in full. Put it directly after {@link #start}, unless release 0.3.0 or an
+     * earlier one has written documents with this record: then put it after the changes that the record had at that time.
+     *
+     * <p>Those releases ignored the history in documents. So a change before this line leaves the meaning of their documents as it was: the
+     * default of an added component does not apply in a document, and a name that two components have had belongs to the later one. A
+     * renamed register is written under both names. Stored values are not affected.
+     *
+     * @return the extended history
+     */
+    public ClassHistory inDocuments() {
+        return new ClassHistory(parts, true);
     }
 
     /**
@@ -117,8 +138,8 @@ public final class ClassHistory {
     public ClassHistory added(String name, @Nullable Object whereAbsent) {
         checkFree(name);
         List<Part> longer = new ArrayList<>(parts);
-        longer.add(new Part(List.of(name), Fate.PRESENT, true, whereAbsent, null));
-        return new ClassHistory(longer);
+        longer.add(new Part(List.of(name), Fate.PRESENT, true, whereAbsent, null, isInDocuments ? null : name));
+        return new ClassHistory(longer, isInDocuments);
     }
 
     /**
@@ -151,7 +172,7 @@ public final class ClassHistory {
      */
     public ClassHistory renamed(String from, String to) {
         checkFree(to);
-        return replace(from, part -> part.named(to));
+        return replace(from, part -> part.named(to, !isInDocuments));
     }
 
     private void checkFree(String name) {
@@ -168,7 +189,7 @@ public final class ClassHistory {
             Part part = changed.get(index);
             if (part.fate() == Fate.PRESENT && part.name().equals(name)) {
                 changed.set(index, change.apply(part));
-                return new ClassHistory(changed);
+                return new ClassHistory(changed, isInDocuments);
             }
         }
         throw new IllegalArgumentException("there is no component '" + name + "' at this point: " + this);

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /** Tells documents what the histories of a codec's classes declare. */
@@ -14,6 +16,9 @@ final class RegisteredChanges implements DeclaredChanges {
 
     private final Map<Class<?>, KnownClass> byClass;
     private final Remainders remainders;
+
+    /* found on first use, as the classes are registered after this is created */
+    private volatile @Nullable Map<String, List<Class<?>>> byNewName;
 
     RegisteredChanges(Map<Class<?>, KnownClass> byClass, Remainders remainders) {
         this.byClass = byClass;
@@ -27,8 +32,17 @@ final class RegisteredChanges implements DeclaredChanges {
         }
         return known.places().stream()
                 .map(RecordPlace::part)
-                .map(part -> new Component(part.names(), part.fate() == Fate.PRESENT, substituteOf(part)))
+                .map(part -> new Component(
+                        part.names(), part.fate() == Fate.PRESENT, substituteOf(part), earlyNameOf(part, record)))
                 .toList();
+    }
+
+    /* Releases up to 0.3.0 could not store a data class as a document, so all of its history applies there. */
+    private static @Nullable String earlyNameOf(Part part, Class<?> record) {
+        if (RecordType.isRecord(record)) {
+            return part.earlyName();
+        }
+        return part.isAdded() ? null : part.first();
     }
 
     private static @Nullable Object substituteOf(Part part) {
@@ -37,6 +51,24 @@ final class RegisteredChanges implements DeclaredChanges {
             case REMOVED -> part.standIn();
             case DROPPED -> null;
         };
+    }
+
+    @Override
+    public List<Class<?>> recordsRenamingTo(String name) {
+        Map<String, List<Class<?>>> known = byNewName;
+        if (known == null) {
+            known = new HashMap<>();
+            for (Class<?> type : byClass.keySet()) {
+                for (Component component : componentsOf(type)) {
+                    for (String later :
+                            component.names().subList(1, component.names().size())) {
+                        known.computeIfAbsent(later, none -> new ArrayList<>()).add(type);
+                    }
+                }
+            }
+            byNewName = known;
+        }
+        return known.getOrDefault(name, List.of());
     }
 
     @Override

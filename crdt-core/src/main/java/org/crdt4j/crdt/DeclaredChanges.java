@@ -23,9 +23,14 @@ public interface DeclaredChanges {
      * @param exists whether the record still has it
      * @param substitute for an added component, its value in older data; for a removed one, the value that older versions read in new data;
      * null if there is none
+     * @param earlyName its last name before the history applies to documents in full, which releases up to 0.3.0 may have written; null if
+     * it was added after that
      */
     record Component(
-            List<String> names, boolean exists, @Nullable Object substitute) {}
+            List<String> names,
+            boolean exists,
+            @Nullable Object substitute,
+            @Nullable String earlyName) {}
 
     /**
      * The changes of an enum.
@@ -41,6 +46,11 @@ public interface DeclaredChanges {
 
     /** Returns the components of a record in the order of its history, or an empty list if the record is not registered. */
     default List<Component> componentsOf(Class<?> record) {
+        return List.of();
+    }
+
+    /** Returns the records in which a component was renamed to a name. */
+    default List<Class<?>> recordsRenamingTo(String name) {
         return List.of();
     }
 

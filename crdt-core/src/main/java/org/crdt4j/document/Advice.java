@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.internal.RecordType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the developer what is wrong with the declaration of a component: by an exception if it cannot be used, and once in the log if it
@@ -47,6 +48,26 @@ record Advice(Class<?> owner, String subject) {
         if (LOGGED.get(owner).add(List.of(subject, topic))) {
             LOG.log(Level.WARNING, subject + " " + predicate);
         }
+    }
+
+    /** Logs that the default of a history does not apply to an absent field. */
+    void onIgnoredDefault(@Nullable Object declared) {
+        once(
+                "early default",
+                "is absent in a document, and does not have the default " + declared
+                        + " of its ClassHistory there, since releases up to 0.3.0 left a field absent to store null, zero or false."
+                        + " If none of them has written the component, put inDocuments() before its line in the history;"
+                        + " otherwise declare its default with @OrElse");
+    }
+
+    /** Logs that a component is not stored under its first name. */
+    void onContestedName(String storedName) {
+        once(
+                "contested name",
+                "is stored as '" + storedName
+                        + "' in documents, as in releases up to 0.3.0, because another component has had one of its names. So it does"
+                        + " not show what older versions of the record write. If none of those releases has written documents with the"
+                        + " new names, put inDocuments() before these changes in the ClassHistory");
     }
 
     /** Logs the collection or annotation in the component that does not merge, if there is one. */

@@ -34,6 +34,7 @@ final class Component {
 
     /* the default of the history, if it applies and differs from orElse */
     private final @Nullable Object whereAbsent;
+    private final boolean ignoresDefault;
 
     /* null unless a default of Kotlin applies */
     private final @Nullable KotlinDefault kotlinDefault;
@@ -67,8 +68,9 @@ final class Component {
         this.orElse = orElse(component, orElse);
         boolean hasOwnDefault = orElse != null || component.annotation(OrElse.class) != null;
         Object ofHistory = history.whereAbsent();
-        whereAbsent =
-                hasOwnDefault ? null : usable(isNullable && ofHistory != null ? Optional.of(ofHistory) : ofHistory);
+        Object substitute = hasOwnDefault ? null : isNullable && ofHistory != null ? Optional.of(ofHistory) : ofHistory;
+        whereAbsent = history.isEarly() ? null : usable(substitute);
+        ignoresDefault = history.isEarly() && substitute != null && !substitute.equals(this.orElse);
         boolean takesKotlinDefault =
                 !hasOwnDefault && ofHistory == null && (kind == Kind.REGISTER || (isRecord && !optional));
         kotlinDefault = component.hasDefault() && takesKotlinDefault ? new KotlinDefault(owner, component) : null;
@@ -164,8 +166,11 @@ final class Component {
 
     /** Returns the value of this component, which may be {@link Refused} or {@link KotlinDefault#PENDING}. */
     @Nullable
-    Object read(List<Document> documents, boolean usesLatestNames, int depth) {
-        Optional<Object> found = field.read(documents, namesIn(documents, usesLatestNames, depth), depth);
+    Object read(List<Document> documents, int depth) {
+        if (history.isContested()) {
+            advice.onContestedName(storedName());
+        }
+        Optional<Object> found = field.read(documents, namesIn(documents, depth), depth);
         if (found.isPresent()) {
             Object value = found.get();
             if (kind == Kind.REGISTER && field.isNull(value)) {
@@ -175,6 +180,9 @@ final class Component {
         }
         if (whereAbsent != null) {
             return whereAbsent;
+        }
+        if (ignoresDefault) {
+            advice.onIgnoredDefault(history.whereAbsent());
         }
         return kotlinDefault != null ? KotlinDefault.PENDING : withoutKotlinDefault(depth);
     }
@@ -211,17 +219,16 @@ final class Component {
     }
 
     /** Returns whether this component is null or zero only because it has neither a field nor a declared default. */
-    boolean lacksValue(List<Document> documents, boolean usesLatestNames) {
+    boolean lacksValue(List<Document> documents) {
         return kind == Kind.REGISTER
                 && whereAbsent == null
                 && kotlinDefault == null
                 && (orElse == null || orElse.equals(field.form().zero()))
-                && field.read(documents, namesIn(documents, usesLatestNames, 1), 1)
-                        .isEmpty();
+                && field.read(documents, namesIn(documents, 1), 1).isEmpty();
     }
 
-    private List<String> namesIn(List<Document> documents, boolean usesLatestNames, int depth) {
-        List<String> names = usesLatestNames ? history.latestNames() : history.names();
+    private List<String> namesIn(List<Document> documents, int depth) {
+        List<String> names = history.names();
         boolean usesFieldOfRemoved = history.replacesRemoved()
                 && documents.stream()
                         .noneMatch(document -> document.kindsOf(names.get(0)).contains(kind))
@@ -259,17 +266,14 @@ final class Component {
     void compare(
             Document root,
             List<List<String>> paths,
-            boolean usesLatestNames,
+            boolean usesEarlyNames,
             @Nullable Object before,
             Object record,
             List<Runnable> edits) {
         Object after = get(record);
-        List<String> names = usesLatestNames ? history.latestNames() : history.names();
+        List<String> names = usesEarlyNames ? history.earlyNameFirst() : history.names();
         if (history.replacesRemoved() && kind != Kind.REGISTER) {
-            names = namesIn(
-                    Place.documentsAt(root, paths),
-                    usesLatestNames,
-                    paths.get(0).size() + 1);
+            names = namesIn(Place.documentsAt(root, paths), paths.get(0).size() + 1);
         }
         List<Place> places = Place.all(root, paths, names);
         if (after == null && (kind != Kind.REGISTER || orElse != null)) {
@@ -301,7 +305,11 @@ final class Component {
             edits.add(() -> places.get(0).touch(kind));
             field.initialize(places.get(0), whereAbsent, edits);
         }
-        field.compare(places, content(before), content(after), edits);
+        if (kind == Kind.REGISTER && history.earlyName() != null) {
+            new SplitField(field).assign(places, history.earlyName(), content(after), edits);
+        } else {
+            field.compare(places, content(before), content(after), edits);
+        }
     }
 
     /* Returns whether an absent field would be read as something else than a Java record reads. */

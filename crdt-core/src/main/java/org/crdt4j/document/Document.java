@@ -80,10 +80,11 @@ public final class Document
      * Returns a place in this document, to read and change the fields there. The place may be empty.
      *
      * @param names the names of the nested documents on the path, followed by the name of the field
-     * @throws IllegalArgumentException if there is no name, if one is empty, or if there are more than {@link #MAX_DEPTH}
+     * @throws IllegalArgumentException if there is no name, if one is empty, or if there are more than {@link #MAX_DEPTH}; or if a name
+     * is the new one of a renamed component, and the document holds that component only under its first name
      */
     public Place at(String... names) {
-        return new Place(this, List.of(names));
+        return Place.named(this, List.of(names), 0);
     }
 
     /**
@@ -363,8 +364,16 @@ public final class Document
 
     @InternalApi
     @Override
-    protected boolean isReported(DotMap<Field, KeyStore<FieldStore>> store, Field field) {
-        return !StoredItems.isRemainder(store, field);
+    protected boolean isReported(
+            DotMap<Field, KeyStore<FieldStore>> store, DotMap<Field, KeyStore<FieldStore>> other, Field field) {
+        return !StoredItems.isRemainder(store, other, field);
+    }
+
+    /* The order marks a list. It has to outlast a removal of the list as long as any edit of an item does. */
+    @InternalApi
+    @Override
+    protected boolean keepsDotsOfOthers(Field field) {
+        return field.equals(StoredItems.ORDER);
     }
 
     private static Path pathOf(Field field) {

@@ -65,6 +65,16 @@ record FieldForm(
     }
 
     private static List<Object> liveIn(List<Document> documents, List<String> names, Kind kind) {
+        List<Object> fields = storedIn(documents, names, kind);
+        if (kind != Kind.REGISTER || documents.size() * names.size() == 1) {
+            return fields;
+        }
+        List<String> notes = new ArrayList<>();
+        names.forEach(name -> notes.add(Copies.noteOf(name)));
+        return Copies.valid(fields, storedIn(documents, notes, kind));
+    }
+
+    private static List<Object> storedIn(List<Document> documents, List<String> names, Kind kind) {
         List<Object> fields = new ArrayList<>(1);
         for (Document document : documents) {
             for (String name : names) {

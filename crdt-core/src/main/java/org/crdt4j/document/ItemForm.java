@@ -124,7 +124,7 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
         } else {
             edits.addAll(fields);
         }
-        edits.add(() -> added.assign(id.storedName()));
+        edits.add(() -> added.assignMultiValue(id.storedName()));
     }
 
     private List<Runnable> editsOfNew(Place place, Object item) {

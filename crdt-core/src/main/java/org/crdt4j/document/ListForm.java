@@ -64,16 +64,16 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         Map<String, Object> items = new LinkedHashMap<>();
         for (Object live : lists) {
             Document list = (Document) live;
-            if (list.field(StoredItems.ORDER).isEmpty()) {
-                advice.once(
-                        "no list",
-                        "does not show what a document holds under its name, such as the entries of a map: give a component"
-                                + " another name when its class changes");
-            }
             for (String name : StoredItems.namesIn(list)) {
                 list.field(new Field(name, Kind.DOCUMENT))
                         .flatMap(fields -> form.read((Document) fields, name, depth + 1))
                         .ifPresent(record -> items.putIfAbsent(name, record));
+            }
+            if (items.isEmpty() && list.field(StoredItems.ORDER).isEmpty()) {
+                advice.once(
+                        "no list",
+                        "does not show what a document holds under its name, such as the entries of a map: give a component"
+                                + " another name when its class changes");
             }
         }
         return items;

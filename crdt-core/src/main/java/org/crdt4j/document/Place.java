@@ -43,8 +43,12 @@ public final class Place {
     private final Document document;
     private final List<String> names;
 
-    Place(Document document, List<String> names) {
+    /* whether the application has given the names, which may then be the new ones of renamed components */
+    private final boolean isNamed;
+
+    private Place(Document document, List<String> names, boolean isNamed) {
         this.document = document;
+        this.isNamed = isNamed;
         this.names = names;
         if (names.isEmpty() || names.stream().anyMatch(String::isEmpty)) {
             throw new IllegalArgumentException("a place needs a name, and no name is empty");
@@ -62,8 +66,34 @@ public final class Place {
      * @throws IllegalArgumentException like {@link Document#at}
      */
     public Place at(String... below) {
-        return new Place(
-                document, Stream.concat(names.stream(), Stream.of(below)).toList());
+        List<String> path = Stream.concat(names.stream(), Stream.of(below)).toList();
+        return isNamed ? named(document, path, names.size()) : new Place(document, path, false);
+    }
+
+    /** Returns the place at a path of the application, whose names before an index are already checked. */
+    static Place named(Document document, List<String> path, int checked) {
+        Place place = new Place(document, path, true);
+        for (int index = checked; index < path.size(); index++) {
+            RenamedPaths.check(document, path, index);
+        }
+        return place;
+    }
+
+    /** Returns the place with another name in the same document. */
+    Place beside(String name) {
+        List<String> path = new ArrayList<>(names);
+        path.set(path.size() - 1, name);
+        return new Place(document, path, false);
+    }
+
+    String lastName() {
+        return names.get(names.size() - 1);
+    }
+
+    /* Returns the original and this place if this is the copy of a register under a new name, and otherwise an empty list. */
+    private List<Place> copies() {
+        Place original = isNamed ? RenamedPaths.originalOf(this) : null;
+        return original == null ? List.of() : List.of(original, beside(lastName()));
     }
 
     /** Returns the places with each of some names below each of some paths. */
@@ -72,7 +102,7 @@ public final class Place {
         for (List<String> parent : parents) {
             for (String name : names) {
                 places.add(new Place(
-                        root, Stream.concat(parent.stream(), Stream.of(name)).toList()));
+                        root, Stream.concat(parent.stream(), Stream.of(name)).toList(), false));
             }
         }
         return places;
@@ -100,11 +130,16 @@ public final class Place {
         return document.<Object, Object>readAt(names, kind, live -> live);
     }
 
-    /** Returns the live objects of the fields of one kind that exist at some places. */
+    /** Returns the live objects of the fields of one kind that exist at the places of one value. */
     static List<Object> liveAt(List<Place> places, Kind kind) {
         List<Object> fields = new ArrayList<>(1);
         places.forEach(place -> place.live(kind).ifPresent(fields::add));
-        return fields;
+        if (kind != Kind.REGISTER || places.size() == 1) {
+            return fields;
+        }
+        List<Object> notes = new ArrayList<>(1);
+        Copies.notesOf(places).forEach(note -> note.live(kind).ifPresent(notes::add));
+        return Copies.valid(fields, notes);
     }
 
     boolean has(Kind kind) {
@@ -125,7 +160,7 @@ public final class Place {
      * @return usually one kind; an empty set if there is no field
      */
     public Set<Kind> kinds() {
-        String last = names.get(names.size() - 1);
+        String last = lastName();
         if (names.size() == 1) {
             return document.kindsOf(last);
         }
@@ -152,6 +187,13 @@ public final class Place {
 
     @Nullable
     Object storedValue() {
+        List<Place> copies = copies();
+        if (!copies.isEmpty()) {
+            List<Object> registers = liveAt(copies, Kind.REGISTER);
+            return registers.isEmpty()
+                    ? null
+                    : SplitField.newestOf(registers).value().orElse(null);
+        }
         return document.readAt(names, Kind.REGISTER, LastWriterWinsRegister<Object>::value)
                 .flatMap(value -> value)
                 .orElse(null);
@@ -260,6 +302,13 @@ public final class Place {
     /** Assigns a value to the register; among concurrent assignments the newest wins. */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> assign(Object value) {
         Objects.requireNonNull(value, "value");
+        List<Place> copies = copies();
+        if (!copies.isEmpty()) {
+            return document.inOneDelta(() -> {
+                copies.forEach(copy -> copy.assign(value));
+                Copies.note(copies);
+            });
+        }
         return document.updateAt(
                 names, Kind.REGISTER, (LastWriterWinsRegister<Object> register) -> register.assign(value));
     }
@@ -367,7 +416,7 @@ public final class Place {
      * @return the delta, empty if there is no field
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> remove() {
-        return document.removeAt(names, EnumSet.allOf(Kind.class));
+        return removeAll(EnumSet.allOf(Kind.class));
     }
 
     /**
@@ -376,7 +425,18 @@ public final class Place {
      * @return the delta, empty if there is no such field
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> removeOnly(Kind kind) {
-        return document.removeAt(names, EnumSet.of(kind));
+        return removeAll(EnumSet.of(kind));
+    }
+
+    private Causal<DotMap<Field, KeyStore<FieldStore>>> removeAll(Set<Kind> kinds) {
+        List<Place> copies = kinds.contains(Kind.REGISTER) ? copies() : List.of();
+        if (copies.isEmpty()) {
+            return document.removeAt(names, kinds);
+        }
+        return document.inOneDelta(() -> {
+            copies.get(0).removeOnly(Kind.REGISTER);
+            document.removeAt(names, kinds);
+        });
     }
 
     /* assigns a value that loses to every concurrent assignment */

@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +29,9 @@ final class PlainIds {
 
     private void add(String name, Map<?, ?> fields) {
         Map<?, ?> plain = (Map<?, ?>) Objects.requireNonNull(PlainValues.of(StoredItems.fieldsOf(fields)));
-        idField = PlainValues.of(fields.get(StoredItems.ADDED));
+        if (PlainValues.of(fields.get(StoredItems.ADDED)) instanceof List<?> idFields && !idFields.isEmpty()) {
+            idField = idFields.get(0);
+        }
         items.put(name, plain);
         names.put(idOf(plain), name);
     }

@@ -52,8 +52,8 @@ import org.jspecify.annotations.Nullable;
  * or a map are left out, and kept when the others are written.
  *
  * <p>A record follows the {@code ClassHistory} and the {@code EnumHistory} that are registered with the replica's codec. A renamed component
- * or constant is stored under its first name. An added register, flag or nested record has the default of its history, unless it has one of
- * its own. Counters, sets, lists, texts and maps that merge always start empty.
+ * or constant is stored under its first name. An added register, flag or nested record has the default of its history, if that has
+ * {@code inDocuments()} before the addition and the component has no default of its own. Counters, sets, lists, texts and maps that merge always start empty.
  *
  * <p>The record's module has to open its package to {@code org.crdt4j.core}: {@code opens com.example.profile to org.crdt4j.core;}. This is
  * not necessary if the application is on the class path. Only the components and the canonical constructor are used.
@@ -282,7 +282,7 @@ public final class Policy<R extends Record> {
     private @Nullable Object valueAt(Document document, List<String> names) {
         List<Document> documents = List.of(document);
         Component component = named(names.get(0));
-        Object value = component.read(documents, history.usesLatestNames(documents), 1);
+        Object value = component.read(documents, 1);
         if (KotlinDefault.PENDING.equals(value)) {
             value = valueOf(component, readOrRefusal(documents, 1));
         }
@@ -323,13 +323,12 @@ public final class Policy<R extends Record> {
             throw new IllegalArgumentException(type.getName() + " is nested deeper than " + Document.MAX_DEPTH
                     + ": make a record that contains itself Optional there");
         }
-        boolean usesLatestNames = history.usesLatestNames(documents);
         @Nullable Object[] values = new @Nullable Object[components.size()];
         @Nullable Object[] arguments = description.isDataClass() ? values.clone() : values;
         BitSet pending = new BitSet(0);
         for (int index = 0; index < values.length; index++) {
             Component component = components.get(index);
-            values[index] = component.read(documents, usesLatestNames, depth);
+            values[index] = component.read(documents, depth);
             if (KotlinDefault.PENDING.equals(values[index])) {
                 pending.set(index);
                 values[index] = component.withoutKotlinDefault(depth);
@@ -342,14 +341,14 @@ public final class Policy<R extends Record> {
             return refused != null ? refused : description.construct(Arrays.asList(arguments), pending);
         } catch (InvocationTargetException thrown) {
             Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
-            return new Refused(content, new IllegalStateException(whyRefused(documents, usesLatestNames), cause));
+            return new Refused(content, new IllegalStateException(whyRefused(documents), cause));
         }
     }
 
-    private String whyRefused(List<Document> documents, boolean usesLatestNames) {
+    private String whyRefused(List<Document> documents) {
         String refusal = "the constructor of " + type.getName() + " refuses what the document holds. ";
         List<String> absent = components.stream()
-                .filter(component -> component.lacksValue(documents, usesLatestNames))
+                .filter(component -> component.lacksValue(documents))
                 .map(Component::name)
                 .toList();
         if (absent.isEmpty()) {
@@ -358,7 +357,7 @@ public final class Policy<R extends Record> {
         String advice = documents.stream().allMatch(Document::isVacant)
                 ? " If the document does not exist yet, write a record first, or read it with find. If a nested record may be absent,"
                         + " declare it as Optional"
-                : " If a component was added or renamed, register the record with a ClassHistory that says so";
+                : " If a component was added or renamed, register the record with a ClassHistory that says so after inDocuments()";
         String remedy = description.isDataClass()
                 ? ": give the parameter a default, or make it nullable."
                 : ": declare a default with @OrElse or Policy.orElse, or make the component Optional.";
@@ -373,24 +372,19 @@ public final class Policy<R extends Record> {
     /** Like {@link #compare}, for a record that can be stored under several paths. */
     void compareAll(Document root, List<List<String>> paths, Object before, Object after, List<Runnable> edits) {
         List<Document> documents = history.dependsOnDocument() ? Place.documentsAt(root, paths) : List.of();
-        boolean usesLatestNames = history.usesLatestNames(documents);
+        boolean usesEarlyNames = history.usesEarlyNames(documents);
         int earlierEdits = edits.size();
         for (int index = 0; index < components.size(); index++) {
             Component component = components.get(index);
             Object old = before instanceof Refused refused
                     ? ((List<?>) refused.content()).get(index)
                     : component.get(before);
-            component.compare(root, paths, usesLatestNames, old, after, edits);
+            component.compare(root, paths, usesEarlyNames, old, after, edits);
         }
-        if (edits.size() == earlierEdits) {
-            return;
-        }
-        Function<String, Place> field =
-                name -> Place.all(root, paths, List.of(name)).get(0);
-        if (usesLatestNames && !field.apply(RecordHistory.LATEST_NAMES).has(Kind.FLAG)) {
-            edits.add(field.apply(RecordHistory.LATEST_NAMES)::enable);
-        } else if (documents.stream().allMatch(Document::isVacant)) {
-            history.standIns().forEach((name, value) -> writeStandIn(field.apply(name), value, edits));
+        if (edits.size() > earlierEdits && documents.stream().allMatch(Document::isVacant)) {
+            history.standIns()
+                    .forEach((name, value) ->
+                            writeStandIn(Place.all(root, paths, List.of(name)).get(0), value, edits));
         }
     }
 

@@ -3,9 +3,11 @@ package org.crdt4j.document;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.jspecify.annotations.Nullable;
 
@@ -15,28 +17,39 @@ import org.jspecify.annotations.Nullable;
  * <p>A component is written under its first name, so all versions of the record use one field. If an earlier component has that first name
  * too, the position in the history is appended, as in {@code age#4}.
  *
- * <p>Releases up to 0.3.0 ignored the history and wrote each component under its name at that time, so a component is read from its later
- * names too. If a later name is the first name of another component, only the rest of the document can tell which of them is meant: see
- * {@link #usesLatestNames}.
+ * <p>Releases up to 0.3.0 ignored the history and wrote each component under its name at that time, which is its early name here. So a
+ * component is read from its later names too. If two components have had one name before the history applies to documents, a document cannot
+ * show which of them is meant. The name is then contested, and each component keeps its early name.
  */
 final class RecordHistory {
-
-    /** The field that keeps a document on the latest names, even if the fields that showed this are removed. */
-    static final String LATEST_NAMES = "#latest-names";
 
     /**
      * Where a component is stored.
      *
      * @param names the names of its fields, beginning with the one that is written
-     * @param latestNames the same in a document that {@linkplain #usesLatestNames uses the latest names}
+     * @param earlyName the name under which releases up to 0.3.0 look for it, if that is one of the other names
      * @param replacesRemoved whether it was added under the name of a removed component, whose field releases up to 0.3.0 used for both
      * @param whereAbsent the declared value of an added component in older data
+     * @param isEarly whether releases up to 0.3.0 may have written it; they left its field absent for null, zero and false
+     * @param isContested whether it has given up its first name
      */
     record Entry(
             List<String> names,
-            List<String> latestNames,
+            @Nullable String earlyName,
             boolean replacesRemoved,
-            @Nullable Object whereAbsent) {}
+            @Nullable Object whereAbsent,
+            boolean isEarly,
+            boolean isContested) {
+
+        /** Returns the names for a document that {@linkplain #usesEarlyNames uses the early names}. */
+        List<String> earlyNameFirst() {
+            List<String> reordered = new ArrayList<>(names);
+            if (earlyName != null && reordered.remove(earlyName)) {
+                reordered.add(0, earlyName);
+            }
+            return reordered;
+        }
+    }
 
     private final List<DeclaredChanges.Component> declared;
 
@@ -44,69 +57,101 @@ final class RecordHistory {
     private final Map<String, Integer> owners = new HashMap<>();
     private final Map<String, Entry> entries = new HashMap<>();
     private final Map<String, Object> standIns = new LinkedHashMap<>();
-    private final List<String> signsOfLatestNames = new ArrayList<>();
+    private final Set<String> allNames = new HashSet<>();
+    private final boolean hasEarlyNames;
 
     RecordHistory(List<DeclaredChanges.Component> declared) {
         this.declared = declared;
-        List<String> written = new ArrayList<>();
-        for (DeclaredChanges.Component component : declared) {
-            String first = component.names().get(0);
-            String name = owners.containsKey(first) ? first + "#" + (written.size() + 1) : first;
-            owners.put(name, written.size());
-            written.add(name);
-        }
-        for (int index = 0; index < declared.size(); index++) {
-            DeclaredChanges.Component component = declared.get(index);
-            Object substitute = component.substitute();
-            if (component.exists()) {
-                add(component, written.get(index));
-            } else if (substitute != null) {
-                standIns.put(written.get(index), substitute);
+        Map<Integer, String> written = new HashMap<>();
+        for (int index = declared.size() - 1; index >= 0; index--) {
+            String early = declared.get(index).earlyName();
+            if (early != null && isContested(index) && owners.putIfAbsent(early, index) == null) {
+                written.put(index, early);
             }
         }
+        Set<String> contested = new HashSet<>(owners.keySet());
+        for (int index = 0; index < declared.size(); index++) {
+            String first = declared.get(index).names().get(0);
+            if (!written.containsKey(index)) {
+                String name = owners.containsKey(first) ? first + "#" + (index + 1) : first;
+                owners.put(name, index);
+                written.put(index, name);
+            }
+        }
+        written.forEach((index, name) -> {
+            DeclaredChanges.Component component = declared.get(index);
+            Object substitute = component.substitute();
+            allNames.add(name);
+            allNames.addAll(component.names());
+            if (component.exists()) {
+                add(component, name, contested.contains(name));
+            } else if (substitute != null
+                    && !contested.contains(component.names().get(0))) {
+                standIns.put(name, substitute);
+            }
+        });
+        hasEarlyNames = entries.values().stream().anyMatch(entry -> entry.earlyName() != null);
     }
 
-    private void add(DeclaredChanges.Component component, String written) {
+    private boolean isContested(int index) {
+        String first = declared.get(index).names().get(0);
+        String early = declared.get(index).earlyName();
+        if (early == null || early.equals(first)) {
+            return false;
+        }
+        for (int position = 0; position < declared.size(); position++) {
+            DeclaredChanges.Component other = declared.get(position);
+            if (position != index
+                    && other.earlyName() != null
+                    && (first.equals(other.earlyName())
+                            || early.equals(other.names().get(0)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void add(DeclaredChanges.Component component, String written, boolean isContested) {
         String latest = latestName(component);
+        String early = component.earlyName();
         List<String> names = new ArrayList<>(List.of(written));
         for (String name : component.names()) {
-            if (!owners.containsKey(name) && !names.contains(name) && !isLatestNameOfAnother(name, component)) {
+            if (!owners.containsKey(name) && !names.contains(name) && !isNameOfAnother(name, component)) {
                 names.add(name);
             }
         }
-        List<String> latestNames = new ArrayList<>(names);
         Integer owner = owners.get(latest);
-        boolean isOwnedByRemoved = owner != null && !declared.get(owner).exists();
-        if (isLatestNameOfAnother(written, component)) {
-            latestNames.remove(written);
-            if (names.contains(latest)) {
-                signsOfLatestNames.addAll(List.of(latest, LATEST_NAMES));
-            }
-        }
-        if (!isOwnedByRemoved || latestNames.isEmpty()) {
-            latestNames.remove(latest);
-            latestNames.add(0, latest);
-        }
-        boolean replacesRemoved = isOwnedByRemoved && component.names().get(0).equals(latest);
+        boolean replacesRemoved = early != null
+                && owner != null
+                && !declared.get(owner).exists()
+                && component.names().get(0).equals(latest);
         entries.put(
                 latest,
-                new Entry(List.copyOf(names), List.copyOf(latestNames), replacesRemoved, component.substitute()));
+                new Entry(
+                        List.copyOf(names),
+                        names.indexOf(early) > 0 ? early : null,
+                        replacesRemoved,
+                        component.substitute(),
+                        early != null,
+                        isContested));
     }
 
     private static String latestName(DeclaredChanges.Component component) {
         return component.names().get(component.names().size() - 1);
     }
 
-    private boolean isLatestNameOfAnother(String name, DeclaredChanges.Component component) {
+    private boolean isNameOfAnother(String name, DeclaredChanges.Component component) {
         return !name.equals(latestName(component))
+                && !name.equals(component.earlyName())
                 && declared.stream()
-                        .anyMatch(other -> other.exists() && latestName(other).equals(name));
+                        .anyMatch(other ->
+                                other.exists() && (latestName(other).equals(name) || name.equals(other.earlyName())));
     }
 
     /** Returns where a component of the record is stored. */
     Entry of(String component) {
         Entry entry = entries.get(component);
-        return entry != null ? entry : new Entry(List.of(component), List.of(component), false, null);
+        return entry != null ? entry : new Entry(List.of(component), null, false, null, true, false);
     }
 
     /** Returns the values that older versions have to find for the removed components, by the names of their fields. */
@@ -114,21 +159,46 @@ final class RecordHistory {
         return standIns;
     }
 
-    /** Returns whether any document can need {@link #usesLatestNames} or {@link #standIns}. */
+    /** Returns whether a write to any document can need {@link #usesEarlyNames} or {@link #standIns}. */
     boolean dependsOnDocument() {
-        return !signsOfLatestNames.isEmpty() || !standIns.isEmpty();
+        return hasEarlyNames || !standIns.isEmpty();
     }
 
     /**
-     * Returns whether a release up to 0.3.0 has written a document after one component was renamed and another took its name. The new name of
-     * the first shows this, as later releases do not write it. Such a document keeps using the latest names.
+     * Returns whether a release up to 0.3.0 has written a document under the new names of components, and nobody under their first names. Such
+     * a document keeps these names, so its paths and plain values stay as they were.
      */
-    boolean usesLatestNames(List<Document> documents) {
-        for (String name : signsOfLatestNames) {
-            if (documents.stream().anyMatch(document -> !document.kindsOf(name).isEmpty())) {
-                return true;
+    boolean usesEarlyNames(List<Document> documents) {
+        boolean isFound = false;
+        for (Entry entry : entries.values()) {
+            String early = entry.earlyName();
+            if (early != null) {
+                if (has(documents, entry.names().get(0)) || has(documents, Copies.noteOf(early))) {
+                    return false;
+                }
+                isFound |= has(documents, early);
             }
         }
-        return false;
+        return isFound;
+    }
+
+    private static boolean has(List<Document> documents, String name) {
+        return documents.stream().anyMatch(document -> !document.kindsOf(name).isEmpty());
+    }
+
+    /** Returns the name under which the component with a later name is written; null if there is no such component. */
+    @Nullable
+    String writtenNameFor(String later) {
+        for (Entry entry : entries.values()) {
+            if (entry.names().indexOf(later) > 0) {
+                return entry.names().get(0);
+            }
+        }
+        return null;
+    }
+
+    /** Returns whether each field of a document has a name that a version of the record writes. */
+    boolean explains(Document document) {
+        return document.keys().stream().allMatch(field -> allNames.contains(field.name()) || Copies.isNote(field));
     }
 }

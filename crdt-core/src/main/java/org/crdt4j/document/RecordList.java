@@ -102,7 +102,7 @@ public final class RecordList<I> {
         String next = nameOf(nextId);
         boolean exist = has(name) && has(next);
         if (exist) {
-            stored.reorder(order -> order.moveBefore(name, next));
+            stored.moveBefore(name, next);
         }
         return exist;
     }

@@ -25,11 +25,15 @@ record SplitField(FieldForm form) {
     /** Returns the value of several live fields that are not documents. */
     Optional<Object> read(List<Object> fields, String name) {
         if (form.kind() == Kind.REGISTER) {
-            return form.valueOf(Collections.max(fields, Comparator.comparing(SplitField::timeOf)), name);
+            return form.valueOf(newestOf(fields), name);
         }
         return fields.stream()
                 .flatMap(field -> form.valueOf(field, name).stream())
                 .reduce(this::combined);
+    }
+
+    static LastWriterWinsRegister<?> newestOf(List<Object> registers) {
+        return (LastWriterWinsRegister<?>) Collections.max(registers, Comparator.comparing(SplitField::timeOf));
     }
 
     static HybridTimestamp timeOf(Object register) {
@@ -58,11 +62,15 @@ record SplitField(FieldForm form) {
      * @param places the places where it can be, beginning with the one under its first name
      */
     void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+        if (form.kind() == Kind.REGISTER) {
+            assign(places, null, after, edits);
+            return;
+        }
         Place first = places.get(0);
         List<Place> others =
                 places.stream().skip(1).filter(place -> place.has(form.kind())).toList();
         List<Place> all = new ArrayList<>(others);
-        boolean isAssigned = form.kind() == Kind.REGISTER || form.kind() == Kind.MULTI_VALUE;
+        boolean isAssigned = form.kind() == Kind.MULTI_VALUE;
         if (isAssigned || others.isEmpty() || first.has(form.kind()) || form.kind() == Kind.DOCUMENT) {
             all.add(0, first);
         }
@@ -80,6 +88,26 @@ record SplitField(FieldForm form) {
         } else {
             form.compare(all.get(0), before, after, edits);
         }
+    }
+
+    /**
+     * Adds the edits that write a register under its first name, and wherever else it is.
+     *
+     * @param copyName a further name under which it has to be, or null
+     */
+    void assign(List<Place> places, @Nullable String copyName, @Nullable Object value, List<Runnable> edits) {
+        if (value == null) {
+            places.forEach(place -> edits.add(() -> place.removeOnly(Kind.REGISTER)));
+            Copies.notesOf(places).forEach(note -> edits.add(() -> note.removeOnly(Kind.REGISTER)));
+            return;
+        }
+        Place first = places.get(0);
+        List<String> copyPath = copyName == null ? null : first.beside(copyName).names();
+        List<Place> all = new ArrayList<>(places.subList(1, places.size()));
+        all.removeIf(place -> !place.has(Kind.REGISTER) && !place.names().equals(copyPath));
+        all.add(0, first);
+        all.forEach(place -> form.compare(place, null, value, edits));
+        edits.add(() -> Copies.note(all));
     }
 
     /* A text or a list is the sequence of its parts. Each part gets the changes of its own range. */

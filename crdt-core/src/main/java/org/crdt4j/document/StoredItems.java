@@ -3,9 +3,11 @@ package org.crdt4j.document;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.map.KeyStore;
@@ -20,53 +22,80 @@ import org.jspecify.annotations.Nullable;
  * {@link #ORDER}. Only the addition of an item writes its register {@link #ADDED}. A removal therefore removes that register even if it is
  * concurrent with an edit or a move, and whatever these leave behind is not an item.
  *
+ * <p>Removals by different replicas can arrive in any order, so for a while an item may lack its place in the order, or the list its order.
+ * Such items come first, sorted by name.
+ *
  * @param list the place of the list
  */
 record StoredItems(Place list) {
 
     static final Field ORDER = new Field("@order", Kind.MOVABLE_LIST);
 
-    /** Holds the name of the field with the id, by which items in JSON are recognised. */
-    static final Field ADDED = new Field("@id", Kind.REGISTER);
+    /** Holds the name of the field with the id, by which items in JSON are recognised. No field of JSON gets this kind. */
+    static final Field ADDED = new Field("@id", Kind.MULTI_VALUE);
 
-    /** Returns the names in the order of a list's document. They may include those of removed items. */
+    /** Returns the names of the items of a list's document, in their order. They may include those of removed items. */
     static Set<String> namesIn(Document fields) {
-        return fields.readAt(
+        Set<String> ordered = fields.readAt(
                         List.of(ORDER.name()), ORDER.kind(), (MovableList<Object> order) -> new KeyOrder(order).keys())
                 .orElse(Set.of());
+        return withUnordered(fields.keys(), ordered);
+    }
+
+    private static Set<String> withUnordered(Set<?> fields, Set<String> ordered) {
+        Set<String> unordered = new TreeSet<>();
+        for (Object key : fields) {
+            if (key instanceof Field field && field.kind() == Kind.DOCUMENT && !ordered.contains(field.name())) {
+                unordered.add(field.name());
+            }
+        }
+        if (unordered.isEmpty()) {
+            return ordered;
+        }
+        Set<String> all = new LinkedHashSet<>(unordered);
+        all.addAll(ordered);
+        return all;
     }
 
     static boolean isItem(Document fields) {
         return fields.field(ADDED).isPresent();
     }
 
-    /** Returns whether a field of a document's store is what a concurrent edit has left of a removed item. */
-    static boolean isRemainder(DotMap<Field, KeyStore<FieldStore>> store, Field field) {
-        KeyStore<FieldStore> item = field.kind() == Kind.DOCUMENT && store.containsKey(ORDER) ? store.get(field) : null;
-        if (item == null) {
-            return false;
-        }
-        @SuppressWarnings("unchecked") // the store of a nested document
-        DotMap<Field, ?> inside = (DotMap<Field, ?>) item.child().content();
-        return !inside.containsKey(ADDED);
+    /**
+     * Returns whether a field of a document's store is what a concurrent edit has left of a removed item.
+     *
+     * @param other the store before or after the change that is being reported, which may alone show that the document is a list
+     */
+    static boolean isRemainder(
+            DotMap<Field, KeyStore<FieldStore>> store, DotMap<Field, KeyStore<FieldStore>> other, Field field) {
+        return field.kind() == Kind.DOCUMENT
+                && !hasItem(store, field)
+                && (store.containsKey(ORDER) || other.containsKey(ORDER) || hasItem(other, field));
+    }
+
+    @SuppressWarnings("unchecked") // the store of a nested document
+    private static boolean hasItem(DotMap<Field, KeyStore<FieldStore>> store, Field field) {
+        KeyStore<FieldStore> item = store.get(field);
+        return item != null && ((DotMap<Field, ?>) item.child().content()).containsKey(ADDED);
     }
 
     /** Returns the items of a document's {@linkplain Document#value value} by name and in their order; null if it is not such a list. */
     static @Nullable Map<String, Map<?, ?>> itemsIn(Map<?, ?> value) {
-        boolean isDocument = !value.isEmpty() && value.keySet().iterator().next() instanceof Field;
-        if (!isDocument || !(value.get(ORDER) instanceof List<?> order)) {
+        if (value.isEmpty() || !(value.keySet().iterator().next() instanceof Field)) {
             return null;
         }
+        Set<String> ordered = new LinkedHashSet<>();
+        if (value.get(ORDER) instanceof List<?> order) {
+            order.forEach(entry -> ordered.add(String.valueOf(entry)));
+            ordered.remove("");
+        }
         Map<String, Map<?, ?>> items = new LinkedHashMap<>();
-        for (Object entry : order) {
-            if (entry instanceof String name
-                    && !name.isEmpty()
-                    && value.get(new Field(name, Kind.DOCUMENT)) instanceof Map<?, ?> item
-                    && item.containsKey(ADDED)) {
-                items.putIfAbsent(name, item);
+        for (String name : withUnordered(value.keySet(), ordered)) {
+            if (value.get(new Field(name, Kind.DOCUMENT)) instanceof Map<?, ?> item && item.containsKey(ADDED)) {
+                items.put(name, item);
             }
         }
-        return items;
+        return items.isEmpty() && !value.containsKey(ORDER) ? null : items;
     }
 
     /** Returns the value of an item without {@link #ADDED}. */
@@ -81,7 +110,9 @@ record StoredItems(Place list) {
     }
 
     boolean isList() {
-        return exists() && list.at(ORDER.name()).has(ORDER.kind());
+        return list.live(Kind.DOCUMENT)
+                .filter(fields -> itemsIn(((Document) fields).value()) != null)
+                .isPresent();
     }
 
     boolean has(String name) {
@@ -97,6 +128,23 @@ record StoredItems(Place list) {
 
     void reorder(Consumer<KeyOrder> changes) {
         list.at(ORDER.name()).updateMovableList(order -> changes.accept(new KeyOrder(order)));
+    }
+
+    /** Moves an item before another one. */
+    void moveBefore(String name, String next) {
+        boolean isOrdered = list.document()
+                .readAt(
+                        list.at(ORDER.name()).names(),
+                        ORDER.kind(),
+                        (MovableList<Object> order) -> new KeyOrder(order).contains(next))
+                .orElse(false);
+        if (!isOrdered) {
+            List<String> names =
+                    new ArrayList<>(namesIn((Document) list.live(Kind.DOCUMENT).orElseThrow()));
+            names.removeIf(other -> !has(other));
+            reorder(order -> order.edit(names, names));
+        }
+        reorder(order -> order.moveBefore(name, next));
     }
 
     /** Goes with every edit, so that the document is still recognised as a list after a concurrent removal of the whole list. */

@@ -192,15 +192,18 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         if (!keeps && childDelta.isBottom()) {
             return nothing();
         }
-        MutableCausalContext context = dotsOf(keeps ? aliveBefore : DotSet.empty());
+        MutableCausalContext context = new MutableCausalContext();
         DotSet fresh = DotSet.empty();
+        DotSet alive = aliveBefore;
         if (keeps) {
             Dot dot = replicaContext().nextDot();
             fresh = DotSet.of(dot.replica(), dot.counter());
+            alive = keepsDotsOfOthers(key) ? replacingOwn(aliveBefore, dot) : fresh;
+            addReplaced(aliveBefore, alive, context);
             context.add(dot.replica(), dot.counter());
         }
         context.addAll(childDelta.context());
-        KeyStore<S> after = new KeyStore<>(keeps ? fresh : aliveBefore, storeOf(updated));
+        KeyStore<S> after = new KeyStore<>(alive, storeOf(updated));
         /* a receiver would search its whole child for what an empty store has removed */
         S changed = childDelta.isBottom() ? childDelta.store().addition() : childDelta.store();
         Causal<DotMap<K, KeyStore<S>>> delta = commit(
@@ -209,6 +212,30 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
                 context.snapshot());
         reportKey(key, before, after);
         return delta;
+    }
+
+    /**
+     * Returns whether an update of a key replaces only this replica's earlier updates of it. The key then survives a removal whose author
+     * has missed any of its updates, and not only the last one. It takes a dot for each replica that has updated it.
+     */
+    @InternalApi
+    protected boolean keepsDotsOfOthers(K key) {
+        return false;
+    }
+
+    private static DotSet replacingOwn(DotSet alive, Dot own) {
+        List<Dot> dots = new ArrayList<>(alive.dots());
+        dots.removeIf(dot -> dot.replica().equals(own.replica()));
+        dots.add(own);
+        return DotSet.of(dots.toArray(new Dot[0]));
+    }
+
+    private static void addReplaced(DotSet before, DotSet after, MutableCausalContext context) {
+        before.forEachDot((replica, counter) -> {
+            if (!after.contains(replica, counter)) {
+                context.add(replica, counter);
+            }
+        });
     }
 
     /**
@@ -296,13 +323,20 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         before.forEachDifference(
                 after,
                 (key, old, now) -> compare(
-                        key, isReported(before, key) ? old : null, isReported(after, key) ? now : null, changes));
+                        key,
+                        isReported(before, after, key) ? old : null,
+                        isReported(after, before, key) ? now : null,
+                        changes));
         return reportOrNull(changes.change());
     }
 
-    /** Returns whether the reports of a nested object treat a key as present if its store has it. By default they do. */
+    /**
+     * Returns whether the reports of a nested object treat a key as present if its store has it. By default they do.
+     *
+     * @param other the other one of the two stores that are compared
+     */
     @InternalApi
-    protected boolean isReported(DotMap<K, KeyStore<S>> store, K key) {
+    protected boolean isReported(DotMap<K, KeyStore<S>> store, DotMap<K, KeyStore<S>> other, K key) {
         return true;
     }
 

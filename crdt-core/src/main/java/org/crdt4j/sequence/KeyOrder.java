@@ -46,6 +46,11 @@ public final class KeyOrder {
         return keys;
     }
 
+    /** Returns whether the list has the proper item of a key. */
+    public boolean contains(String key) {
+        return list.indexOfKey(key) >= 0;
+    }
+
     /** Adds a key at the end, or moves it there. */
     public void putLast(String key) {
         put(list.size(), key);
@@ -83,7 +88,8 @@ public final class KeyOrder {
         Set<String> kept = new HashSet<>(after);
         Set<String> known = new HashSet<>(before);
         known.addAll(kept);
-        List<String> unmoved = inOrderOf(before, after);
+        List<String> unmoved = new ArrayList<>(inOrderOf(before, after));
+        unmoved.removeIf(key -> !contains(key));
         Set<String> staying = new HashSet<>(unmoved);
         /* a key that another user has moved away does not take the following ones with it */
         Set<String> anchors = new HashSet<>(inOrderOf(list.value(), unmoved));

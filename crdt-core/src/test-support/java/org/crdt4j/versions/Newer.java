@@ -15,6 +15,7 @@ import org.crdt4j.document.MergeByKey;
 /** The classes of the newer version. */
 interface Newer {
     ClassHistory JOB = ClassHistory.start("id", "note", "site", "street", "from", "to", "age", "size", "name", "state")
+            .inDocuments()
             .renamed("site", "location")
             .renamed("street", "road")
             .renamed("road", "way")

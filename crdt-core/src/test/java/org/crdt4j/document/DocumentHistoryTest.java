@@ -94,6 +94,100 @@ final class DocumentHistoryTest {
         }
     }
 
+    record Site(String site, String notes) {}
+
+    record Location(String location, String notes) {}
+
+    private ReplicatedDocument withLocation(ClassHistory start) {
+        return with(Codec.builder().register(Location.class, 100, start.renamed("site", "location")));
+    }
+
+    @Test
+    void registerUnderBothNames_isNullAfterTheFirstVersionWritesNull() {
+        withoutHistory.write(new Site("Cork", "leak"));
+        withoutHistory.write(new Location("Vigo", "leak"));
+        ReplicatedDocument job =
+                withLocation(ClassHistory.start("site", "notes").inDocuments());
+        job.write(new Location("Oslo", "leak"));
+        exchange();
+
+        for (String site : new String[] {null, "Rome", null}) {
+            withoutHistory.write(new Site(site, "leak"));
+            exchange();
+            assertEquals(new Location(site, "leak"), job.read(Location.class));
+            assertEquals(
+                    Optional.ofNullable(site), job.read(it -> it.at("location").value()));
+        }
+    }
+
+    @Test
+    void pathWithTheNewName_isRefusedWhereItWouldMissTheField() {
+        withoutHistory.write(new Site("Cork", "leak"));
+        withoutHistory.update(it -> it.at("earlier", "site").assign("Bern"));
+        plain.document("other").write(new Site("Cork", "leak"));
+        ReplicatedDocument nested =
+                withLocation(ClassHistory.start("site", "notes").inDocuments());
+        ReplicatedDocument job = declared.document("other");
+
+        String refusal = assertThrows(
+                        IllegalArgumentException.class,
+                        () -> job.update(it -> it.at("location").assign("Vigo")))
+                .getMessage();
+        assertTrue(refusal.contains("use 'site' in paths"), refusal);
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> job.read(it -> it.at("location").value()));
+        assertThrows(IllegalArgumentException.class, () -> job.write(Map.of("location", "Vigo")));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> nested.read(it -> it.at("earlier").at("location").value()));
+        assertEquals(Map.of("site", "Cork", "notes", "leak"), job.toMap());
+    }
+
+    @Test
+    void pathWithTheNewName_isAllowedInADocumentOfAnotherShape() {
+        withoutHistory.write(Map.of("site", "example.org", "visitors", 3));
+        ReplicatedDocument page =
+                withLocation(ClassHistory.start("site", "notes").inDocuments());
+
+        page.update(it -> it.at("location").assign("/home"));
+
+        assertEquals(Map.of("site", "example.org", "visitors", 3, "location", "/home"), page.toMap());
+    }
+
+    @Test
+    void pathWithTheNewName_reachesTheFirstVersionIfTheRegisterIsUnderBothNames() {
+        ReplicatedDocument job = withLocation(ClassHistory.start("site", "notes"));
+        job.write(new Location("Cork", "leak"));
+
+        job.update(it -> it.at("location").assign("Vigo"));
+        exchange();
+        assertEquals(new Site("Vigo", "leak"), withoutHistory.read(Site.class));
+
+        job.update(it -> it.at("location").remove());
+        exchange();
+        assertEquals(new Site(null, "leak"), withoutHistory.read(Site.class));
+        assertEquals(new Location(null, "leak"), job.read(Location.class));
+    }
+
+    record Trip(String from, String to, String via) {}
+
+    @Test
+    void changesBeforeTheLineForDocuments_keepTheirMeaning_andLaterOnesApplyInFull() {
+        record Released(String from, String to) {}
+        withoutHistory.write(new Released("Cork", "Vigo"));
+        ClassHistory history = ClassHistory.start("to", "from")
+                .renamed("to", "swapped")
+                .renamed("from", "to")
+                .renamed("swapped", "from")
+                .inDocuments()
+                .added("via", "direct");
+
+        ReplicatedDocument trip = with(Codec.builder().register(Trip.class, 100, history));
+
+        assertEquals(new Trip("Cork", "Vigo", "direct"), trip.read(Trip.class));
+    }
+
     record OldTask(String id, String title) {}
 
     record OldPlan(@MergeById("id") List<OldTask> tasks) {}
@@ -140,6 +234,7 @@ final class DocumentHistoryTest {
     @Test
     void addedComponents_haveTheirDefaults_untilTheyAreWritten() {
         ClassHistory history = ClassHistory.start()
+                .inDocuments()
                 .added("email", "none")
                 .added("active", true)
                 .added("address", new Address("Quay", "Cork"));

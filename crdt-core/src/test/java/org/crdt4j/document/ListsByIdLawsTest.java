@@ -83,6 +83,29 @@ class ListsByIdLawsTest {
         }
     }
 
+    /* In this run, two users remove the whole list, and the second removal arrives first. It removes only the order of some items. */
+    @Test
+    void itemThatHasLostItsPlaceInTheOrder_isReadAsItIsReported() {
+        playWithRemovals(new Random(361));
+    }
+
+    @Test
+    void editThatOutlastsTheRemovalOfItsList_isNoItem() {
+        List<byte[]> network = new ArrayList<>();
+        List<User> users = List.of(new User(1, network), new User(2, network), new User(3, network));
+        users.get(0).document.write(Checklists.planOf(1, 2));
+        agree(users);
+        network.clear();
+
+        users.get(0).document.update(it -> tasks(it).update(1, Task::ticked));
+        users.get(1).replica.receive(network.get(0));
+        users.get(1).document.update(it -> tasks(it).update(2, Task::ticked));
+        users.get(2).replica.receive(network.get(1));
+        users.get(2).document.delete();
+
+        assertEquals(new Plan(List.of()), agree(users));
+    }
+
     private static void playWithRemovals(Random random) {
         List<byte[]> network = new ArrayList<>();
         List<User> users = IntStream.rangeClosed(1, 3)

@@ -20,7 +20,8 @@ final class Model {
     private Model() {}
 
     static void register(Codec.Builder codec) {
-        ClassHistory history = ClassHistory.start("site", "price", "checks").renamed("site", "location");
+        ClassHistory history =
+                ClassHistory.start("site", "price", "checks").inDocuments().renamed("site", "location");
         codec.register(Inspection.class, 100, history);
     }
 }

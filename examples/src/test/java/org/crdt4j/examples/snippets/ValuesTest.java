@@ -75,8 +75,11 @@ final class ValuesTest {
 
     record Job(String location, State state) {}
 
+    static final ClassHistory JOB =
+            ClassHistory.start("site", "state").inDocuments().renamed("site", "location");
+
     static final Codec SECOND_VERSION = Codec.builder()
-            .register(Job.class, 100, ClassHistory.start("site", "state").renamed("site", "location"))
+            .register(Job.class, 100, JOB)
             .register(State.class, 101, EnumHistory.start().renamed("DONE", State.COMPLETED))
             .build();
     // end

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A register that is written under several names, for versions that know only one of them. Such a version removes only its own copy to write
+ * null. So each further copy has a note, which is written last and lists the names: if a copy is missing, the others of that write are void.
+ */
+final class Copies {
+    private static final String NOTE = "#copy:";
+
+    private Copies() {}
+
+    /** Returns the name of the register that notes that another one is a copy. */
+    static String noteOf(String name) {
+        return NOTE + name;
+    }
+
+    static boolean isNote(Field field) {
+        return field.name().startsWith(NOTE);
+    }
+
+    private static Place noteOf(Place copy) {
+        return copy.beside(noteOf(copy.lastName()));
+    }
+
+    static List<Place> notesOf(List<Place> places) {
+        List<Place> notes = new ArrayList<>();
+        places.forEach(place -> notes.add(noteOf(place)));
+        return notes;
+    }
+
+    /** Notes that some registers have just been assigned one value. The first of them is the original. */
+    static void note(List<Place> copies) {
+        List<String> names = new ArrayList<>();
+        copies.forEach(copy -> names.add(copy.lastName()));
+        notesOf(copies.subList(1, copies.size())).forEach(note -> note.assign(List.copyOf(names)));
+    }
+
+    /** Returns the original of a register, or null if it is no copy. */
+    static @Nullable Place originalOf(Place copy) {
+        return noteOf(copy).storedValue() instanceof List<?> names
+                        && !names.isEmpty()
+                        && names.get(0) instanceof String name
+                        && !name.isEmpty()
+                        && !name.equals(copy.lastName())
+                ? copy.beside(name)
+                : null;
+    }
+
+    /**
+     * Returns the live registers of one value without those that are void or only copies. The first is the original.
+     *
+     * @param notes the live notes beside all places of the value
+     */
+    static List<Object> valid(List<Object> registers, List<Object> notes) {
+        List<Object> valid = new ArrayList<>(registers);
+        for (Object note : notes) {
+            if (((LastWriterWinsRegister<?>) note).value().orElse(null) instanceof List<?> names) {
+                HybridTimestamp written = SplitField.timeOf(note);
+                int originals = names.size() > registers.size() ? 0 : 1;
+                valid.subList(Math.min(originals, valid.size()), valid.size())
+                        .removeIf(register -> SplitField.timeOf(register).compareTo(written) <= 0);
+            }
+        }
+        return valid;
+    }
+}

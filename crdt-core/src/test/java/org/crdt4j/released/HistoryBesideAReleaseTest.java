@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+/** Release 0.3.0 ignored the history of a record in documents. A program with such a history keeps its values after the upgrade. */
+class HistoryBesideAReleaseTest {
+    private final AnyJobs released = ReleasedVersion.V0_3_0.start(AnyJobs.class, JobsProgram.class);
+    private final AnyJobs notUpgraded = ReleasedVersion.V0_3_0.start(AnyJobs.class, JobsProgram.class);
+    private final AnyJobs today = new JobsProgram();
+
+    private void exchange() {
+        today.receive(released.messages());
+        released.receive(today.messages());
+    }
+
+    private void assertSame(AnyJobs expected, AnyJobs actual, String document) {
+        assertEquals(expected.record(document), actual.record(document), document);
+        assertEquals(expected.locationByPath(document), actual.locationByPath(document), document);
+    }
+
+    @Test
+    void documentOfTheRelease_hasTheSameRecordPathsAndPlainValues() {
+        for (int job = 0; job < JobsProgram.JOBS; job++) {
+            released.write("job " + job, job);
+            exchange();
+
+            assertSame(released, today, "job " + job);
+            assertEquals(released.plain("job " + job), today.plain("job " + job));
+        }
+    }
+
+    @Test
+    void documentWithANewName_isChangedAsTheReleaseWouldChangeIt() {
+        for (int first = 0; first < JobsProgram.JOBS - 1; first++) {
+            for (int second = 0; second < JobsProgram.JOBS; second++) {
+                String document = "job " + first + ", then " + second;
+                notUpgraded.write(document, first);
+                notUpgraded.write(document, second);
+                released.write(document, first);
+                exchange();
+                today.write(document, second);
+                exchange();
+
+                assertSame(notUpgraded, today, document);
+                assertSame(notUpgraded, released, document);
+                assertEquals(notUpgraded.plain(document), today.plain(document), document);
+            }
+        }
+    }
+
+    @Test
+    void renamedRegisterOfANewDocument_isSharedWithTheRelease() {
+        today.write("job", 0);
+        exchange();
+        assertSame(released, today, "job");
+        assertEquals("Optional[Cork]", today.locationByPath("job"));
+
+        today.moveByPath("job", "Oslo");
+        exchange();
+        assertSame(released, today, "job");
+        assertEquals("Optional[Oslo]", released.locationByPath("job"));
+
+        released.write("job", 4);
+        exchange();
+        assertSame(released, today, "job");
+        assertEquals("Optional.empty", today.locationByPath("job"));
+    }
+}
