@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import org.crdt4j.internal.RecordPart;
+import java.util.Arrays;
+import java.util.ArrayList;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.HashSet;
@@ -29,6 +34,8 @@ record Advice(Class<?> owner, String subject) {
             return ConcurrentHashMap.newKeySet();
         }
     };
+
+    private static final List<String> AS_WHOLE_VALUE = List.of("whole value");
 
     private static final String ONE_REGISTER = "is one register, so of two concurrent changes one is lost: ";
 
@@ -91,6 +98,58 @@ record Advice(Class<?> owner, String subject) {
             default -> Optional.empty();
         };
         problem.ifPresent(predicate -> once("merging", predicate));
+    }
+
+    /** Logs the first annotation in the class of a value that is stored outside documents, or in that of its first element. */
+    static void onWholeValue(@Nullable Object value) {
+        if (value instanceof Optional<?> optional) {
+            onWholeValue(optional.orElse(null));
+        } else if (value instanceof Map<?, ?> map) {
+            onWholeValue(map.values());
+        } else if (value instanceof Collection<?> elements) {
+            onWholeValue(elements.isEmpty() ? null : elements.iterator().next());
+        } else if (value != null && !value.getClass().getName().startsWith("java.")) {
+            Class<?> type = value.getClass();
+            if (LOGGED.get(type).add(AS_WHOLE_VALUE)) {
+                annotatedPartOf(type, new HashSet<>())
+                        .ifPresent(part -> LOG.log(
+                                Level.WARNING,
+                                type.getName() + " is stored as one value outside a document, so the annotation of " + part
+                                        + " has no effect there, and concurrent changes do not merge: write the record to a"
+                                        + " document, or make it an item of a @MergeById list in one"));
+            }
+        }
+    }
+
+    /* returns a component of a record, at any depth, whose annotation says that it merges */
+    private static Optional<String> annotatedPartOf(Type declared, Set<Type> visited) {
+        if (!visited.add(declared)) {
+            return Optional.empty();
+        }
+        List<Type> inner = new ArrayList<>();
+        if (declared instanceof ParameterizedType generic) {
+            inner.add(generic.getRawType());
+            inner.addAll(Arrays.asList(generic.getActualTypeArguments()));
+        } else if (declared instanceof Class<?> type && RecordType.describes(type)) {
+            for (RecordPart part : partsOf(type)) {
+                MergeAs as = part.annotation(MergeAs.class);
+                if ((as != null && as.value() != Kind.REGISTER)
+                        || part.annotation(MergeByKey.class) != null
+                        || part.annotation(MergeById.class) != null) {
+                    return Optional.of(type.getName() + "." + part.name());
+                }
+                inner.add(part.genericType());
+            }
+        }
+        return inner.stream().map(type -> annotatedPartOf(type, visited)).filter(Optional::isPresent).findFirst().orElse(Optional.empty());
+    }
+
+    private static List<RecordPart> partsOf(Class<?> record) {
+        try {
+            return RecordType.of(record).parts();
+        } catch (IllegalArgumentException closed) { // a record with a custom codec need not be accessible
+            return List.of();
+        }
     }
 
     private static boolean isCollection(ValueForm form) {

@@ -233,6 +233,12 @@ public final class Document
         return write(policy, before, change.apply(before));
     }
 
+    /** Logs once for each class if a value that is stored outside documents has annotations that only work in a document. */
+    @InternalApi
+    public static void noteStoredElsewhere(Object value) {
+        Advice.onWholeValue(value);
+    }
+
     /** Returns the fields as plain values, by name. */
     @InternalApi
     @SuppressWarnings("unchecked") // the plain form of a map has string keys

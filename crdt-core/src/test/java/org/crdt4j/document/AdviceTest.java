@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import org.crdt4j.codec.Codec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Collection;
@@ -93,6 +94,39 @@ class AdviceTest {
                         "collection",
                         "sortedSet"),
                 componentsNamedFor(record));
+    }
+
+    record InRegister(@MergeAs(Kind.COUNTER) int visits) {}
+
+    record InSet(@MergeByKey Map<String, String> labels) {}
+
+    record Inner(@MergeAs(Kind.TEXT) String notes) {}
+
+    record InList(List<Inner> inner) {}
+
+    record OnlyInADocument(@MergeAs(Kind.TEXT) String notes) {}
+
+    @Test
+    void annotationOfARecordThatIsStoredOutsideDocuments_isNamedOnce() {
+        Codec.Builder classes = Codec.builder();
+        List<Class<?>> records = List.of(InRegister.class, InSet.class, InList.class, Inner.class, Tagged.class, OnlyInADocument.class);
+        records.forEach(type -> classes.register(type, 100 + records.indexOf(type)));
+        Replica replica = Replica.builder("ann").codec(classes.build()).open();
+        record Holder(@MergeAs(Kind.REGISTER) OnlyInADocument intended) {}
+
+        List<String> lines = LoggedAdvice.during(() -> {
+            for (int round = 0; round < 2; round++) {
+                replica.register("register").assign(List.of(new InRegister(round)));
+                replica.set("set").add(new InSet(Map.of()));
+                replica.list("list").add(new InList(List.of()));
+                replica.map("map").put("no annotation", new Tagged(Set.of()));
+                replica.document("document").write(new Holder(new OnlyInADocument("round " + round)));
+            }
+        });
+
+        assertEquals(
+                List.of("InRegister.visits", "InSet.labels", "Inner.notes"),
+                lines.stream().map(line -> line.replaceFirst(".*annotation of [^ ]*\\$([^ ]*) .*", "$1")).toList());
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.write;
 
+import org.crdt4j.document.Document;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -63,6 +64,15 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
     /** Rejects a value that is too large or whose class the codec does not know. Returns whether it is known to be short. */
     @Override
     public boolean checkValue(@Nullable Object value) {
+        boolean isShort = checkInDocument(value);
+        if (!isShort) {
+            Document.noteStoredElsewhere(Objects.requireNonNull(value));
+        }
+        return isShort;
+    }
+
+    /** Like {@link #checkValue}, for a document, which itself names the annotations that have no effect in it. */
+    boolean checkInDocument(@Nullable Object value) {
         boolean isShort = isSurelySendable(Objects.requireNonNull(value, "value"));
         if (!isShort) {
             check(WireFormat.value(), value);
@@ -75,6 +85,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         boolean isShort = isSurelySendable(Objects.requireNonNull(key, "key"));
         if (!isShort) {
             check(KEY, key);
+            Document.noteStoredElsewhere(key);
         }
         return isShort;
     }
