@@ -43,6 +43,11 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
         return names.nameOf(key);
     }
 
+    boolean haveOneId(@Nullable Object one, @Nullable Object other) {
+        Object key = one == null ? null : id.get(one);
+        return key != null && other != null && key.equals(id.get(other));
+    }
+
     /** Returns the items of a list that is to be written, by name and in their order. Refuses two items with one id. */
     Map<String, Object> byUniqueName(Place list, List<?> items) {
         Map<String, Object> named = new LinkedHashMap<>();

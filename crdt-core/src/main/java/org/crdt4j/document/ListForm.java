@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.util.Iterator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -114,13 +115,37 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
             return;
         }
         ItemForm form = items();
-        Map<String, Object> wanted = form.byUniqueName(places.get(0), (List<?>) after);
         Optional<Kind> former = formerKindAt(places);
+        if (former.isEmpty() && places.size() == 1 && before instanceof List<?> read && compareInPlace(form, places, read, (List<?>) after, edits)) {
+            return;
+        }
+        Map<String, Object> wanted = form.byUniqueName(places.get(0), (List<?>) after);
         if (former.isPresent() && !item.isAt(places)) {
             formerForm(former.get()).compare(places, before, after, edits);
         } else {
             write(form, places, form.byName(before), wanted, edits);
         }
+    }
+
+    /* If the ids and their order are the same, this adds the edits of the changed items. It spends one comparison on each of the others. */
+    private boolean compareInPlace(ItemForm form, List<Place> places, List<?> before, List<?> after, List<Runnable> edits) {
+        if (before.size() != after.size()) {
+            return false;
+        }
+        Map<String, Object> read = new LinkedHashMap<>();
+        Map<String, Object> wanted = new LinkedHashMap<>();
+        Iterator<?> changed = after.iterator();
+        for (Object old : before) {
+            Object now = changed.next();
+            if (!Objects.equals(old, now)) {
+                if (!form.haveOneId(old, now) || read.put(form.nameOf(old), old) != null) {
+                    return false;
+                }
+                wanted.put(form.nameOf(now), now);
+            }
+        }
+        write(form, places, read, wanted, edits);
+        return true;
     }
 
     /** Adds the edits that store the whole values of a list as items. */

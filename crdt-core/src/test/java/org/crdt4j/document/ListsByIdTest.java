@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.crdt4j.document.Checklists.plan;
 import static org.crdt4j.document.Checklists.planOf;
 import static org.crdt4j.document.Checklists.task;
@@ -424,5 +425,33 @@ class ListsByIdTest extends TwoWriters {
         House empty = new House(Map.of(), Map.of(), Map.of());
         ann.write(empty);
         assertAgreeOn(empty);
+    }
+
+    record Counted(int id, String title) {
+        static final AtomicInteger ASKED = new AtomicInteger();
+
+        @Override
+        public int id() {
+            ASKED.incrementAndGet();
+            return id;
+        }
+    }
+
+    @Test
+    void writeOfOneChangedItem_doesNotLookIntoTheOthers() {
+        record Many(@MergeById("id") List<Counted> items) {}
+        List<Counted> items = new ArrayList<>();
+        for (int id = 0; id < 200; id++) {
+            items.add(new Counted(id, "open"));
+        }
+        Many before = new Many(List.copyOf(items));
+        ann.write(before);
+        items.set(100, new Counted(100, "done"));
+
+        Counted.ASKED.set(0);
+        ann.write(before, new Many(items));
+
+        assertTrue(Counted.ASKED.get() < 20, Counted.ASKED::toString);
+        assertEquals(new Many(items), ann.read(Many.class));
     }
 }
