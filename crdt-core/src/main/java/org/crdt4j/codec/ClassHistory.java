@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Replicas detect undeclared changes when they exchange digests: {@code Reaction.refusals()} names the class, and {@code
  * stats().refused()} counts an {@code IncompatibleTypeException}. Pushes over your own transport that precede the first digest pass
- * unchecked. Before {@code deltasSince}, you can send {@code replica.capabilities()} and check the reaction.
+ * unchecked. So do the messages of {@code deltasSince}; use {@code checkedDeltasSince} instead.
  */
 public final class ClassHistory {
 

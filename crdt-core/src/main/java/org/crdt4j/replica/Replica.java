@@ -587,6 +587,16 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return replicaLock.changing(() -> messagesUnderLock(seen, Replies::deltas));
     }
 
+    @Override
+    public List<byte[]> checkedDeltasSince(VersionVector seen) {
+        Iterator<byte[]> deltas = deltasSince(seen).iterator();
+        List<byte[]> enclosed = new ArrayList<>();
+        synchronized (lock) {
+            protocol().introductions.enclosing(deltas, false).forEachRemaining(enclosed::add);
+        }
+        return enclosed;
+    }
+
     private List<byte[]> messagesUnderLock(
             VersionVector seen, BiFunction<Replies, VersionVector, Iterator<byte[]>> form) {
         return messagesUnderLock(seen, form, bytes -> true).orElseThrow();

@@ -25,6 +25,7 @@ import org.crdt4j.replica.exchange.ExchangeFile;
  * <caption>Ways to send changes</caption>
  * <tr><th>If you</th><th>use</th></tr>
  * <tr><td>know the version of the peer</td><td>{@link #deltasSince}</td></tr>
+ * <tr><td>know it, and the peer may have other versions of your classes</td><td>{@link #checkedDeltasSince}</td></tr>
  * <tr><td>know it, and the changes may not fit into memory</td><td>{@link #messagesSince}</td></tr>
  * <tr><td>have a channel in both directions that may lose messages</td><td>{@link Replica#digest} at intervals</td></tr>
  * <tr><td>also want each change to arrive at once</td><td>{@link #onPush}</td></tr>
@@ -53,6 +54,16 @@ public sealed interface ReplicaExchange permits Replica {
      * @return messages for the peer's {@link Replica#receive}; after receiving all of them, it has all that this replica has now
      */
     List<byte[]> deltasSince(VersionVector seen);
+
+    /**
+     * Like {@link #deltasSince}, but each message also has the order of the fields of the registered classes, unless it is too large for
+     * that. A peer that would read one of them wrongly applies nothing, logs an error and names the class in {@link Reaction#refusals}. Use
+     * this if the peer may run another version of your program. Replicas of 0.1.0 and 0.2.0 refuse these messages.
+     *
+     * @param seen the peer's {@link Replica#version}
+     * @return messages for the peer's {@link Replica#receive}
+     */
+    List<byte[]> checkedDeltasSince(VersionVector seen);
 
     /**
      * Like {@link #deltasSince}, one message at a time, so that not all are in memory at once. Other threads can change the replica between messages.

@@ -310,4 +310,21 @@ final class ClassConflictTest {
         assertOpens(storage, RELEASED);
         assertThrows(IncompatibleTypeException.class, () -> assertOpens(storage, SWAPPED));
     }
+
+    @Test
+    void checkedDeltas_areRefusedByAConflictingPeer_andAppliedByOthers() {
+        Replica sender = Replica.builder("sender").codec(RELEASED).open();
+        Replica wrong = Replica.builder("wrong").codec(SWAPPED).open();
+        Replica right = Replica.builder("right").codec(codec(Leg.class)).open();
+        sender.register("flight").assign(FLIGHT);
+
+        for (byte[] message : sender.checkedDeltasSince(wrong.version())) {
+            assertEquals("Swapped", wrong.receive(message).refusals().get(0).object());
+            assertEquals(List.of(), right.receive(message).refusals());
+        }
+
+        assertEquals(Optional.empty(), wrong.register("flight").value());
+        assertEquals(Optional.of(new Leg("DUB", "MAD")), right.register("flight").value());
+        assertEquals(sender.version(), right.version());
+    }
 }

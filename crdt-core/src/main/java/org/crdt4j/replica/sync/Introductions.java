@@ -162,15 +162,19 @@ public final class Introductions {
         if (peer != null && !peer.conflicts.isEmpty()) {
             return Reactions.replyingFirst(announcement(true), refuse(peer));
         }
-        return new Reaction(false, tag.isPresent() && peer == null ? enclosing(answer.get()) : answer.get());
+        return new Reaction(false, tag.isPresent() && peer == null ? enclosing(answer.get(), true) : answer.get());
     }
 
-    /* Each message is enclosed, since any of them can arrive first. */
-    private Iterator<byte[]> enclosing(Iterator<byte[]> answer) {
+    /**
+     * Returns messages that each carry the local announcement, since any of them can arrive first.
+     *
+     * @param wantsReply whether the first one asks for the peer's announcement
+     */
+    public Iterator<byte[]> enclosing(Iterator<byte[]> answer, boolean wantsReply) {
         ReplicaId sender = identity.id();
         long lastEvent = identity.lastEvent();
         return new Iterator<>() {
-            private boolean asks = true;
+            private boolean asks = wantsReply;
 
             @Override
             public boolean hasNext() {

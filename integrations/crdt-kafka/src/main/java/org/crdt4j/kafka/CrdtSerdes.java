@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.header.Headers;
 import java.util.Objects;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Serde;
@@ -17,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The bytes are those of {@link Codec#encode(CrdtType, Delta)}, and null stays null. What cannot be written or read, such as the delta of
  * another type, causes a {@link SerializationException}. Thread-safe.
+ *
+ * <p>A record with values of registered classes gets the header {@code crdt4j-classes}, which has the order of their fields. A reader that
+ * would mix these fields up throws a {@link SerializationException} too. State stores of Kafka Streams keep no headers, and are not checked.
  */
 public final class CrdtSerdes {
 
@@ -31,9 +37,45 @@ public final class CrdtSerdes {
     public static <D extends Delta<D>> Serde<D> of(CrdtType<?, D, ?> type, Codec codec) {
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(codec, "codec");
-        return Serdes.serdeFrom(
-                (topic, delta) -> encode(type, codec, topic, delta),
-                (topic, bytes) -> decode(type, codec, topic, bytes));
+        ClassesHeader classes = new ClassesHeader(codec);
+        return Serdes.serdeFrom(new Writer<>(type, codec, classes), new Reader<>(type, codec, classes));
+    }
+
+    private record Writer<D extends Delta<D>>(CrdtType<?, D, ?> type, Codec codec, ClassesHeader classes) implements Serializer<D> {
+
+        @Override
+        public byte @Nullable [] serialize(String topic, @Nullable D delta) {
+            return encode(type, codec, topic, delta);
+        }
+
+        @Override
+        public byte @Nullable [] serialize(String topic, @Nullable Headers headers, @Nullable D delta) {
+            byte[] bytes = serialize(topic, delta);
+            if (headers != null) {
+                classes.write(headers, reporting -> decode(type, reporting, topic, bytes));
+            }
+            return bytes;
+        }
+    }
+
+    private record Reader<D extends Delta<D>>(CrdtType<?, D, ?> type, Codec codec, ClassesHeader classes) implements Deserializer<D> {
+
+        @Override
+        public @Nullable D deserialize(String topic, byte @Nullable [] bytes) {
+            return decode(type, codec, topic, bytes);
+        }
+
+        @Override
+        public @Nullable D deserialize(String topic, @Nullable Headers headers, byte @Nullable [] bytes) {
+            try {
+                if (headers != null && bytes != null) {
+                    classes.check(headers);
+                }
+            } catch (CrdtException refusal) {
+                throw unreadable(topic, refusal);
+            }
+            return deserialize(topic, bytes);
+        }
     }
 
     private static <D extends Delta<D>> byte @Nullable [] encode(
@@ -51,8 +93,11 @@ public final class CrdtSerdes {
         try {
             return bytes == null ? null : codec.decode(type, bytes);
         } catch (CrdtException refusal) {
-            throw new SerializationException(
-                    "a value of " + topic + " cannot be read: " + refusal.getMessage(), refusal);
+            throw unreadable(topic, refusal);
         }
+    }
+
+    private static SerializationException unreadable(String topic, CrdtException refusal) {
+        return new SerializationException("a value of " + topic + " cannot be read: " + refusal.getMessage(), refusal);
     }
 }

@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import java.nio.ByteBuffer;
+import org.crdt4j.codec.ClassHistory;
+import org.crdt4j.codec.Codec;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.header.Headers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -46,5 +54,44 @@ final class CrdtSerdesTest {
         record Unregistered(int number) {}
         Elements<Object> delta = set.add(new Unregistered(1));
         assertThrows(SerializationException.class, () -> serde.serializer().serialize("topic", delta));
+    }
+
+    record Price(int net, int tax) {}
+
+    record Swapped(int tax, int net) {}
+
+    private static Serde<Elements<Object>> serdeOf(Codec.Builder classes) {
+        return CrdtSerdes.of(GrowOnlySet.type(), classes.build());
+    }
+
+    @Test
+    void conflictingClass_isRefusedForTheRecordsThatHaveIt() {
+        Serializer<Elements<Object>> writer = serdeOf(Codec.builder().register(Price.class, 100)).serializer();
+        Deserializer<Elements<Object>> wrong = serdeOf(Codec.builder().register(Swapped.class, 100)).deserializer();
+        Deserializer<Elements<Object>> declared = serdeOf(Codec.builder().register(Swapped.class, 100, ClassHistory.start("net", "tax"))).deserializer();
+        Headers headers = new RecordHeaders();
+        Elements<Object> prices = set.add(new Price(100, 19));
+
+        byte[] bytes = writer.serialize("topic", headers, prices);
+
+        assertArrayEquals(writer.serialize("topic", prices), bytes);
+        assertThrows(SerializationException.class, () -> wrong.deserialize("topic", headers, bytes));
+        assertThrows(SerializationException.class, () -> wrong.deserialize("topic", headers, ByteBuffer.wrap(bytes)));
+        assertEquals(List.of(new Swapped(19, 100)), List.copyOf(declared.deserialize("topic", headers, bytes).all()));
+
+        Elements<Object> tea = set.add("tea");
+        assertEquals(tea, wrong.deserialize("topic", headers, writer.serialize("topic", headers, tea)));
+        assertNull(headers.lastHeader(ClassesHeader.NAME));
+    }
+
+    @Test
+    void recordThatWasSent_canBeSentAgain() {
+        Serializer<Elements<Object>> writer = serdeOf(Codec.builder().register(Price.class, 100)).serializer();
+        RecordHeaders headers = new RecordHeaders();
+        Elements<Object> prices = set.add(new Price(100, 19));
+        byte[] bytes = writer.serialize("topic", headers, prices);
+        headers.setReadOnly();
+
+        assertArrayEquals(bytes, writer.serialize("topic", headers, prices));
     }
 }
