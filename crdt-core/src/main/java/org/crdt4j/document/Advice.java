@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import org.crdt4j.internal.RecordPart;
-import java.util.Arrays;
-import java.util.ArrayList;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +114,8 @@ record Advice(Class<?> owner, String subject) {
                 annotatedPartOf(type, new HashSet<>())
                         .ifPresent(part -> LOG.log(
                                 Level.WARNING,
-                                type.getName() + " is stored as one value outside a document, so the annotation of " + part
+                                type.getName() + " is stored as one value outside a document, so the annotation of "
+                                        + part
                                         + " has no effect there, and concurrent changes do not merge: write the record to a"
                                         + " document, or make it an item of a @MergeById list in one"));
             }
@@ -141,7 +142,11 @@ record Advice(Class<?> owner, String subject) {
                 inner.add(part.genericType());
             }
         }
-        return inner.stream().map(type -> annotatedPartOf(type, visited)).filter(Optional::isPresent).findFirst().orElse(Optional.empty());
+        return inner.stream()
+                .map(type -> annotatedPartOf(type, visited))
+                .filter(Optional::isPresent)
+                .findFirst()
+                .orElse(Optional.empty());
     }
 
     private static List<RecordPart> partsOf(Class<?> record) {

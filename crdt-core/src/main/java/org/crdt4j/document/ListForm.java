@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.Iterator;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +116,10 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         }
         ItemForm form = items();
         Optional<Kind> former = formerKindAt(places);
-        if (former.isEmpty() && places.size() == 1 && before instanceof List<?> read && compareInPlace(form, places, read, (List<?>) after, edits)) {
+        if (former.isEmpty()
+                && places.size() == 1
+                && before instanceof List<?> read
+                && compareInPlace(form, places, read, (List<?>) after, edits)) {
             return;
         }
         Map<String, Object> wanted = form.byUniqueName(places.get(0), (List<?>) after);
@@ -128,7 +131,8 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
     }
 
     /* If the ids and their order are the same, this adds the edits of the changed items. It spends one comparison on each of the others. */
-    private boolean compareInPlace(ItemForm form, List<Place> places, List<?> before, List<?> after, List<Runnable> edits) {
+    private boolean compareInPlace(
+            ItemForm form, List<Place> places, List<?> before, List<?> after, List<Runnable> edits) {
         if (before.size() != after.size()) {
             return false;
         }

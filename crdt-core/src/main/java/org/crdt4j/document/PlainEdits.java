@@ -114,7 +114,10 @@ final class PlainEdits {
         for (Object item : after) {
             Optional<String> name = ids.nameOf(item);
             if (name.isEmpty() && before.stream().noneMatch(old -> ids.areSame(old, item))) {
-                throw refusal(place, "merges by id and has no item like " + item + "; convert the item to its record, and add that with records(...)");
+                throw refusal(
+                        place,
+                        "merges by id and has no item like " + item
+                                + "; convert the item to its record, and add that with records(...)");
             }
             if (name.isPresent() && wanted.put(name.get(), (Map<?, ?>) item) != null) {
                 throw refusal(place, "has two items with the id " + name.get());

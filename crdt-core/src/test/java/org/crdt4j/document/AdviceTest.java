@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import org.crdt4j.codec.Codec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Collection;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.junit.jupiter.api.Test;
@@ -109,7 +109,8 @@ class AdviceTest {
     @Test
     void annotationOfARecordThatIsStoredOutsideDocuments_isNamedOnce() {
         Codec.Builder classes = Codec.builder();
-        List<Class<?>> records = List.of(InRegister.class, InSet.class, InList.class, Inner.class, Tagged.class, OnlyInADocument.class);
+        List<Class<?>> records =
+                List.of(InRegister.class, InSet.class, InList.class, Inner.class, Tagged.class, OnlyInADocument.class);
         records.forEach(type -> classes.register(type, 100 + records.indexOf(type)));
         Replica replica = Replica.builder("ann").codec(classes.build()).open();
         record Holder(@MergeAs(Kind.REGISTER) OnlyInADocument intended) {}
@@ -126,7 +127,9 @@ class AdviceTest {
 
         assertEquals(
                 List.of("InRegister.visits", "InSet.labels", "Inner.notes"),
-                lines.stream().map(line -> line.replaceFirst(".*annotation of [^ ]*\\$([^ ]*) .*", "$1")).toList());
+                lines.stream()
+                        .map(line -> line.replaceFirst(".*annotation of [^ ]*\\$([^ ]*) .*", "$1"))
+                        .toList());
     }
 
     @Test

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.crdt4j.document.Checklists.plan;
 import static org.crdt4j.document.Checklists.planOf;
 import static org.crdt4j.document.Checklists.task;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.document.Checklists.Plan;
@@ -427,7 +427,7 @@ class ListsByIdTest extends TwoWriters {
         assertAgreeOn(empty);
     }
 
-    record Counted(int id, String title) {
+    record Watched(int id, String title) {
         static final AtomicInteger ASKED = new AtomicInteger();
 
         @Override
@@ -439,19 +439,19 @@ class ListsByIdTest extends TwoWriters {
 
     @Test
     void writeOfOneChangedItem_doesNotLookIntoTheOthers() {
-        record Many(@MergeById("id") List<Counted> items) {}
-        List<Counted> items = new ArrayList<>();
+        record Many(@MergeById("id") List<Watched> items) {}
+        List<Watched> items = new ArrayList<>();
         for (int id = 0; id < 200; id++) {
-            items.add(new Counted(id, "open"));
+            items.add(new Watched(id, "open"));
         }
         Many before = new Many(List.copyOf(items));
         ann.write(before);
-        items.set(100, new Counted(100, "done"));
+        items.set(100, new Watched(100, "done"));
 
-        Counted.ASKED.set(0);
+        Watched.ASKED.set(0);
         ann.write(before, new Many(items));
 
-        assertTrue(Counted.ASKED.get() < 20, Counted.ASKED::toString);
+        assertTrue(Watched.ASKED.get() < 20, Watched.ASKED::toString);
         assertEquals(new Many(items), ann.read(Many.class));
     }
 }

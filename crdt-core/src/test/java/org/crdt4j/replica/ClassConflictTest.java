@@ -324,7 +324,8 @@ final class ClassConflictTest {
         }
 
         assertEquals(Optional.empty(), wrong.register("flight").value());
-        assertEquals(Optional.of(new Leg("DUB", "MAD")), right.register("flight").value());
+        assertEquals(
+                Optional.of(new Leg("DUB", "MAD")), right.register("flight").value());
         assertEquals(sender.version(), right.version());
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.write;
 
-import org.crdt4j.document.Document;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +21,7 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.document.Document;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.op.OperationLog;
 import org.crdt4j.replica.large.DeltaSplitter;

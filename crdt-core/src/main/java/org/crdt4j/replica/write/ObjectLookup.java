@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.write;
 
-import org.crdt4j.document.Document;
 import java.util.function.Consumer;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.document.Document;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
@@ -77,7 +77,8 @@ public final class ObjectLookup {
 
     /** Returns mutators of the application whose values are checked before they are put into an object. */
     public <T> Consumer<T> checking(Admission admission, Consumer<? super T> mutators) {
-        return crdt -> valueChecks.during(crdt instanceof Document ? admission::checkInDocument : admission, () -> mutators.accept(crdt));
+        return crdt -> valueChecks.during(
+                crdt instanceof Document ? admission::checkInDocument : admission, () -> mutators.accept(crdt));
     }
 
     /** Begins a transaction. */

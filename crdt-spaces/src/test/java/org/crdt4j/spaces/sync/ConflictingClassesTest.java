@@ -205,4 +205,18 @@ final class ConflictingClassesTest {
                 synced(app(SWAPPED, new MemoryStore(), new Cable(server.endpoint())))
                         .names("", "", 10));
     }
+
+    @Test
+    void serverThatLacksTheClass_passesNoValueOfItInADocumentEither() {
+        Devices.Server server = server(database, Codec.standard());
+        Spaces one = app(RELEASED, server);
+        one.space(TRIPS).document("trip").update(it -> it.at("out").assign(FLIGHT));
+
+        assertThrows(CompletionException.class, () -> synced(one));
+
+        assertEquals(
+                List.of(),
+                synced(app(SWAPPED, new MemoryStore(), new Cable(server.endpoint())))
+                        .names("", "", 10));
+    }
 }

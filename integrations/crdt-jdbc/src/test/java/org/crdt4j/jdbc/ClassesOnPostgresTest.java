@@ -25,8 +25,10 @@ import org.junit.jupiter.api.Test;
 /** Processes that share only a PostgreSQL database compare their classes through it. */
 @Tag("slow")
 final class ClassesOnPostgresTest {
-    private static final Codec RELEASED = Codec.builder().register(Price.class, 100).build();
-    private static final Codec SWAPPED = Codec.builder().register(Swapped.class, 100).build();
+    private static final Codec RELEASED =
+            Codec.builder().register(Price.class, 100).build();
+    private static final Codec SWAPPED =
+            Codec.builder().register(Swapped.class, 100).build();
 
     record Price(int net, int tax) {}
 
@@ -49,7 +51,11 @@ final class ClassesOnPostgresTest {
     }
 
     private Spaces open(Store store, Codec codec) {
-        Spaces spaces = Spaces.builder("shop").codec(codec).store(store).patience(Processes.LONG).open();
+        Spaces spaces = Spaces.builder("shop")
+                .codec(codec)
+                .store(store)
+                .patience(Processes.LONG)
+                .open();
         opened.add(spaces);
         return spaces;
     }
@@ -61,10 +67,15 @@ final class ClassesOnPostgresTest {
 
         assertThrows(IncompatibleTypeException.class, () -> open(fixtures.listening(url), SWAPPED));
 
-        Codec declared = Codec.builder().register(Swapped.class, 100, ClassHistory.start("net", "tax")).build();
+        Codec declared = Codec.builder()
+                .register(Swapped.class, 100, ClassHistory.start("net", "tax"))
+                .build();
         assertEquals(
                 Optional.of(new Swapped(19, 100)),
-                open(fixtures.listening(url), declared).space("order").register("price").value());
+                open(fixtures.listening(url), declared)
+                        .space("order")
+                        .register("price")
+                        .value());
     }
 
     @Test

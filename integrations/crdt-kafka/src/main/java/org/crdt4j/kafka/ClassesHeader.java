@@ -44,10 +44,13 @@ final class ClassesHeader {
         if (!own.isEmpty()) {
             decode.accept(reporting);
         }
-        List<ClassLayout> layouts = own.all().stream().filter(layout -> used.contains(layout.id())).toList();
+        List<ClassLayout> layouts =
+                own.all().stream().filter(layout -> used.contains(layout.id())).toList();
         byte[] wanted = layouts.isEmpty() ? null : new ClassLayouts(layouts).toBytes();
         Header present = headers.lastHeader(NAME);
-        if (!Arrays.equals(wanted, present == null ? null : present.value())) { // the headers of a record that is sent again are read-only
+        if (!Arrays.equals(
+                wanted,
+                present == null ? null : present.value())) { // the headers of a record that is sent again are read-only
             headers.remove(NAME);
             if (wanted != null) {
                 headers.add(NAME, wanted);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
-import org.apache.kafka.common.serialization.Deserializer;
-import org.apache.kafka.common.serialization.Serializer;
-import org.apache.kafka.common.header.Headers;
 import java.util.Objects;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.Serializer;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -41,7 +41,8 @@ public final class CrdtSerdes {
         return Serdes.serdeFrom(new Writer<>(type, codec, classes), new Reader<>(type, codec, classes));
     }
 
-    private record Writer<D extends Delta<D>>(CrdtType<?, D, ?> type, Codec codec, ClassesHeader classes) implements Serializer<D> {
+    private record Writer<D extends Delta<D>>(CrdtType<?, D, ?> type, Codec codec, ClassesHeader classes)
+            implements Serializer<D> {
 
         @Override
         public byte @Nullable [] serialize(String topic, @Nullable D delta) {
@@ -58,7 +59,8 @@ public final class CrdtSerdes {
         }
     }
 
-    private record Reader<D extends Delta<D>>(CrdtType<?, D, ?> type, Codec codec, ClassesHeader classes) implements Deserializer<D> {
+    private record Reader<D extends Delta<D>>(CrdtType<?, D, ?> type, Codec codec, ClassesHeader classes)
+            implements Deserializer<D> {
 
         @Override
         public @Nullable D deserialize(String topic, byte @Nullable [] bytes) {

@@ -2,24 +2,24 @@
 package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import java.nio.ByteBuffer;
-import org.crdt4j.codec.ClassHistory;
-import org.crdt4j.codec.Codec;
-import org.apache.kafka.common.serialization.Deserializer;
-import org.apache.kafka.common.serialization.Serializer;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.header.Headers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.ClassHistory;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.set.Elements;
@@ -66,9 +66,13 @@ final class CrdtSerdesTest {
 
     @Test
     void conflictingClass_isRefusedForTheRecordsThatHaveIt() {
-        Serializer<Elements<Object>> writer = serdeOf(Codec.builder().register(Price.class, 100)).serializer();
-        Deserializer<Elements<Object>> wrong = serdeOf(Codec.builder().register(Swapped.class, 100)).deserializer();
-        Deserializer<Elements<Object>> declared = serdeOf(Codec.builder().register(Swapped.class, 100, ClassHistory.start("net", "tax"))).deserializer();
+        Serializer<Elements<Object>> writer =
+                serdeOf(Codec.builder().register(Price.class, 100)).serializer();
+        Deserializer<Elements<Object>> wrong =
+                serdeOf(Codec.builder().register(Swapped.class, 100)).deserializer();
+        Deserializer<Elements<Object>> declared = serdeOf(
+                        Codec.builder().register(Swapped.class, 100, ClassHistory.start("net", "tax")))
+                .deserializer();
         Headers headers = new RecordHeaders();
         Elements<Object> prices = set.add(new Price(100, 19));
 
@@ -77,7 +81,9 @@ final class CrdtSerdesTest {
         assertArrayEquals(writer.serialize("topic", prices), bytes);
         assertThrows(SerializationException.class, () -> wrong.deserialize("topic", headers, bytes));
         assertThrows(SerializationException.class, () -> wrong.deserialize("topic", headers, ByteBuffer.wrap(bytes)));
-        assertEquals(List.of(new Swapped(19, 100)), List.copyOf(declared.deserialize("topic", headers, bytes).all()));
+        assertEquals(
+                List.of(new Swapped(19, 100)),
+                List.copyOf(declared.deserialize("topic", headers, bytes).all()));
 
         Elements<Object> tea = set.add("tea");
         assertEquals(tea, wrong.deserialize("topic", headers, writer.serialize("topic", headers, tea)));
@@ -86,7 +92,8 @@ final class CrdtSerdesTest {
 
     @Test
     void recordThatWasSent_canBeSentAgain() {
-        Serializer<Elements<Object>> writer = serdeOf(Codec.builder().register(Price.class, 100)).serializer();
+        Serializer<Elements<Object>> writer =
+                serdeOf(Codec.builder().register(Price.class, 100)).serializer();
         RecordHeaders headers = new RecordHeaders();
         Elements<Object> prices = set.add(new Price(100, 19));
         byte[] bytes = writer.serialize("topic", headers, prices);
