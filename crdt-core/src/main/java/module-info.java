@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Conflict-free replicated data types: causality, the types, their codec, and the replica that holds them. */
+@SuppressWarnings("module") // the module that gets the package platform is built later
 module org.crdt4j.core {
     requires static transitive org.jspecify;
     requires com.esotericsoftware.kryo.kryo5;
+    requires static java.logging;
     requires static com.dynatrace.hash4j;
     requires static com.fasterxml.jackson.annotation;
 
@@ -23,4 +25,6 @@ module org.crdt4j.core {
     exports org.crdt4j.set;
     exports org.crdt4j.sketch;
     exports org.crdt4j.tree;
+    exports org.crdt4j.platform to
+            org.crdt4j.spaces;
 }

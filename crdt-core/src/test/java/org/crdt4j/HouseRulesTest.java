@@ -32,6 +32,7 @@ final class HouseRulesTest {
     private static final Map<String, Integer> FLOORS = Map.ofEntries(
             Map.entry("annotation", -1),
             Map.entry("error", -1),
+            Map.entry("platform", -1),
             Map.entry("internal", 0),
             Map.entry("causality", 1),
             Map.entry("crdt", 2),
@@ -201,7 +202,7 @@ final class HouseRulesTest {
 
     /**
      * The application may give an executor for its listeners, a replica asks which thread is in, and awaitAsync gives a future; the core itself
-     * starts no thread.
+     * starts no thread, except the timer of that future on Android.
      */
     @ArchTest
     static final ArchRule noThreads = noClasses()
@@ -218,11 +219,17 @@ final class HouseRulesTest {
             .doNotHaveFullyQualifiedName(ROOT + ".replica.Replica")
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".replica.ReplicaExchange")
+            .and()
+            .haveNameNotMatching(".*\\.platform\\.(Delays|Jdk).*")
             .should()
             .dependOnClassesThat(Impurity.threading());
 
     @ArchTest
-    static final ArchRule noThreadCreation = noClasses().should().accessTargetWhere(Impurity.threadCreation());
+    static final ArchRule noThreadCreation = noClasses()
+            .that()
+            .doNotHaveFullyQualifiedName(ROOT + ".platform.Delays$OwnTimer")
+            .should()
+            .accessTargetWhere(Impurity.threadCreation());
 
     @ArchTest
     static final ArchRule noSockets = noClasses().should().dependOnClassesThat(Impurity.networking());

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.platform.Clocks;
 
 /**
  * Creates {@linkplain HybridTimestamp hybrid timestamps} that never decrease and that are later than all timestamps observed.
@@ -20,7 +22,7 @@ public final class HybridClock {
     /** The default limit for how far a remote timestamp may be ahead of the wall clock. */
     public static final Duration DEFAULT_MAX_SKEW = Duration.ofSeconds(60);
 
-    private final InstantSource source;
+    private final Clock source;
     private final long maxSkewMillis;
     /* a packed timestamp; a thread that raises it has created the new value */
     private final AtomicLong last;
@@ -44,6 +46,16 @@ public final class HybridClock {
      * @param startAfter the last timestamp used before a restart; all new ones are later
      */
     public HybridClock(InstantSource source, Duration maxSkew, HybridTimestamp startAfter) {
+        this(Clocks.of(Objects.requireNonNull(source, "source")), maxSkew, startAfter);
+    }
+
+    /** Like {@link #HybridClock(InstantSource)}, with a type that Android has before API 34. */
+    public HybridClock(Clock source) {
+        this(source, DEFAULT_MAX_SKEW, HybridTimestamp.ZERO);
+    }
+
+    /** Like {@link #HybridClock(InstantSource, Duration, HybridTimestamp)}, with a type that Android has before API 34. */
+    public HybridClock(Clock source, Duration maxSkew, HybridTimestamp startAfter) {
         this.source = Objects.requireNonNull(source, "source");
         if (maxSkew.isNegative()) {
             throw new IllegalArgumentException("maxSkew must not be negative: " + maxSkew);

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.platform.Reflection;
 import org.jspecify.annotations.Nullable;
 
 /** A registered class of the application, with the format of its instances. */
@@ -40,7 +41,7 @@ sealed interface KnownClass extends ValueFormat<Object> permits EnumClass, Recor
                 && !Modifier.isAbstract(type.getModifiers())
                 && !type.isArray()
                 && !type.isPrimitive()
-                && !type.isHidden()
+                && !Reflection.isGenerated(type)
                 && !type.getName().startsWith("java.");
         if (!isPlain || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
             throw new IllegalArgumentException(

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
-import java.lang.System.Logger.Level;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Collection;
@@ -17,12 +16,14 @@ import java.util.stream.Stream;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /** The classes whose values can be written, with their formats. Thread-safe. */
 final class ValueClasses {
 
-    private static final System.Logger LOG = System.getLogger(Codec.class.getName());
+    private static final Logger LOG = Logger.named(Codec.class.getName());
     private static final int MAX_LOGGED = 100;
 
     private static final Map<Class<?>, Integer> PLATFORM_TAGS = new HashMap<>();

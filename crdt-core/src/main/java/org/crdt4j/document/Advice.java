@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.lang.System.Logger.Level;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -16,6 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.platform.PerClass;
 
 /**
  * Tells the developer what is wrong with the declaration of a component: by an exception if it cannot be used, and once in the log if it
@@ -26,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Advice(Class<?> owner, String subject) {
 
-    private static final System.Logger LOG = System.getLogger(Policy.class.getName());
+    private static final Logger LOG = Logger.named(Policy.class.getName());
 
-    private static final ClassValue<Set<List<String>>> LOGGED = new ClassValue<>() {
+    private static final PerClass<Set<List<String>>> LOGGED = new PerClass<>() {
         @Override
         protected Set<List<String>> computeValue(Class<?> type) {
             return ConcurrentHashMap.newKeySet();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import org.crdt4j.platform.Reflection;
 import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
@@ -171,7 +172,7 @@ public final class PlainValues {
             while (!type.getName().startsWith("java.")) {
                 for (var field : type.getDeclaredFields()) {
                     if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0 && !field.isSynthetic()) {
-                        field.trySetAccessible();
+                        Reflection.trySetAccessible(field);
                         plain.putIfAbsent(field.getName(), of(field.get(value), depth));
                     }
                 }

@@ -19,6 +19,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.platform.PerClass;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +65,7 @@ public final class Policy<R extends Record> {
 
     private static final int MAX_BOUND = 4;
 
-    private static final ClassValue<Policy<?>> ANNOTATED = new ClassValue<>() {
+    private static final PerClass<Policy<?>> ANNOTATED = new PerClass<>() {
         @Override
         @SuppressWarnings("unchecked") // the policy of a data class is only used as a Policy<?>
         protected Policy<?> computeValue(Class<?> type) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,6 +22,7 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.op.OperationLog.Base;
 import org.crdt4j.op.OperationLog.Logged;
+import org.crdt4j.platform.Clocks;
 
 /** The operations of an {@link OperationObject} since its latest deletion, and their effect. Not thread-safe. */
 final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
@@ -58,7 +58,7 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
     Generation(T object, ReplicaId replica) {
         this.object = object;
         /* the replica provides the times, and has already refused those too far in the future */
-        this.delivery = new CausalDelivery<>(replica, new HybridClock(() -> Instant.EPOCH));
+        this.delivery = new CausalDelivery<>(replica, new HybridClock(Clocks.EPOCH));
     }
 
     /** Returns whether there is no operation, not even a waiting one. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.platform.Clocks;
 import org.crdt4j.replica.initial.InitialEvents;
 import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.initial.InitialIds.Kind;
@@ -113,8 +113,7 @@ public final class InitialContent {
     private Map<String, Message.Push> draft(
             ReplicaBuilder settings, Consumer<? super Transaction> content, Set<Long> done, boolean isClient) {
         Map<String, Message.Push> pushes = new TreeMap<>();
-        try (Replica draft =
-                settings.id(InitialIds.SHARED).time(() -> Instant.EPOCH).open()) {
+        try (Replica draft = settings.id(InitialIds.SHARED).time(Clocks.EPOCH).open()) {
             draft.update(content);
             for (ObjectEntry<?, ?, ?> entry : draft.log()
                     .atomically(() -> draft.state().objects().startingWith("").toList())) {

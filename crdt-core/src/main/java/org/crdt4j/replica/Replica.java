@@ -3,8 +3,8 @@ package org.crdt4j.replica;
 
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -137,7 +137,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /* Wires the packages below this one; docs/internals/ARCHITECTURE.md has their order. Each part uses only those that are created before it. */
     Replica(ReplicaBuilder builder) {
         name = builder.name;
-        InstantSource time = builder.time;
+        Clock time = builder.time;
 
         /* the state, and what guards, stores and reports it */
         ReplicaId id = Recovery.identity(builder.storage, builder.codec, builder.id, builder.identities);
@@ -270,7 +270,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     private Automation newAutomation(ReplicaBuilder builder) {
-        InstantSource time = builder.time;
+        Clock time = builder.time;
         long patience = builder.patienceMillis;
         ForgetAfter forgetAfter = builder.forgetting();
         Automation created = new Automation(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.platform.Clocks;
 import org.crdt4j.replica.compaction.ForgetAfter;
 import org.crdt4j.replica.listen.Callbacks;
 import org.crdt4j.replica.message.BatchLimits;
@@ -54,7 +56,7 @@ public final class ReplicaBuilder {
 
     Codec codec = Codec.standard();
     Storage storage = Storage.none();
-    InstantSource time = InstantSource.system();
+    Clock time = Clock.systemUTC();
     LongSupplier ticker = System::nanoTime;
     private @Nullable Executor listenerExecutor;
 
@@ -127,6 +129,11 @@ public final class ReplicaBuilder {
      * @param newTime the clock
      */
     public ReplicaBuilder time(InstantSource newTime) {
+        return time(Clocks.of(Objects.requireNonNull(newTime, "time")));
+    }
+
+    /** Like {@link #time(InstantSource)}, with a type that Android has before API 34. */
+    public ReplicaBuilder time(Clock newTime) {
         time = Objects.requireNonNull(newTime, "time");
         return this;
     }

@@ -194,6 +194,13 @@ public final class ReplicaLog {
         return settings;
     }
 
+    /** Like {@link ReplicaBuilder#random}, whose parameter has a type that Android lacks. */
+    @InternalApi
+    public static ReplicaBuilder withIdentities(ReplicaBuilder settings, Supplier<ReplicaId> identities) {
+        settings.identities = identities;
+        return settings;
+    }
+
     /** Like {@link #hosted}, for a short-lived copy of a replica. It does not report late changes again. */
     public static ReplicaBuilder copy(ReplicaBuilder settings) {
         settings.role = ReplicaBuilder.Role.COPY;

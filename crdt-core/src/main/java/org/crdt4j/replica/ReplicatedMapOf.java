@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +18,7 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.ObservedRemoveMap;
+import org.crdt4j.platform.Clocks;
 
 /**
  * A handle of a map with a replicated child under each key: a set, a counter, a register or a map. An update wins against a concurrent
@@ -129,7 +129,7 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
         @SuppressWarnings("unchecked") // the type of a causal object is causal
         private Map<K, Object> lazySnapshot() {
             Causal<DotMap<K, KeyStore<S>>> state = object.ask(ObservedRemoveMap::state);
-            ReplicaContext context = ReplicaContext.of(object.admission().id(), new HybridClock(() -> Instant.EPOCH));
+            ReplicaContext context = ReplicaContext.of(object.admission().id(), new HybridClock(Clocks.EPOCH));
             context.context().addAll(state.context());
             var type = (CausalType<ObservedRemoveMap<K, T, S, C>, DotMap<K, KeyStore<S>>, ?>) (Object) object.type();
             ObservedRemoveMap<K, T, S, C> frozen = type.over(context, state.store());

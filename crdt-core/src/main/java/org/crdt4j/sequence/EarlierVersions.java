@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +20,7 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.TextChange;
+import org.crdt4j.platform.Clocks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,8 +111,7 @@ public final class EarlierVersions {
     /** Gives a text the characters and marks of an earlier version. */
     public static void restore(RichText text, RichText earlier) {
         RichStore then = earlier.frozenStore();
-        Text plain = new Text(
-                ReplicaContext.of(ReplicaId.of(0), new HybridClock(() -> Instant.EPOCH), () -> 0), then.text());
+        Text plain = new Text(ReplicaContext.of(ReplicaId.of(0), new HybridClock(Clocks.EPOCH), () -> 0), then.text());
         text.edit(live -> restore(live, plain));
         MarkRanges now = MarkRanges.of(text.frozenStore());
         Map<String, List<Stretch>> changes = new TreeMap<>();

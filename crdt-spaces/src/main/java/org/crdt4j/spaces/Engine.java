@@ -104,7 +104,7 @@ final class Engine {
             device = null;
             client = null;
         } else {
-            device = new Device(store, server.network.clock());
+            device = new Device(store, server.network::currentTimeMillis);
             client = new Client(host, device, server.network, server.tokens, threads.client, threads.callbacks);
         }
     }
@@ -157,7 +157,7 @@ final class Engine {
                 return settings.keepsEmptyObjects() ? builder.retention(ChronoUnit.FOREVER.getDuration()) : builder;
             }
             return settings.replica(space, RECENT_EVENT_BYTES)
-                    .time(device)
+                    .time(device.time())
                     .retention(ChronoUnit.FOREVER.getDuration())
                     .id(device.identity(space, ThreadLocalRandom.current().nextLong()));
         }

@@ -2,6 +2,7 @@
 package org.crdt4j.spaces;
 
 import java.security.Principal;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.crdt4j.platform.Clocks;
 import org.crdt4j.spaces.server.Hub;
 import org.crdt4j.spaces.server.Rules;
 import org.crdt4j.spaces.socket.Handshake;
@@ -131,7 +133,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         private final List<UploadRule<? super U>> uploadRules = new ArrayList<>();
         private Function<? super U, String> names = Builder::nameOf;
         private @Nullable Function<? super U, ? extends Collection<String>> lists;
-        private InstantSource clock = InstantSource.system();
+        private Clock clock = Clock.systemUTC();
         private Duration recheck = Duration.ofMinutes(1);
         private int maxMessageBytes = 16 << 20;
         private long bytesPerSecond = 8 << 20;
@@ -242,7 +244,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
 
         /** Sets the time that clients are told, for a test that also sets the time of the replicas. */
         public Builder<U> clock(InstantSource newClock) {
-            clock = Objects.requireNonNull(newClock, "clock");
+            clock = Clocks.of(Objects.requireNonNull(newClock, "clock"));
             return this;
         }
 

@@ -4,12 +4,12 @@ package org.crdt4j.codec.kryo;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.serializers.FieldSerializer;
 import java.lang.reflect.Field;
-import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.crdt4j.platform.Reflection;
 
 /** Finds the fields of a class and its superclasses, except static and transient ones. */
 final class PlainFields {
@@ -41,13 +41,16 @@ final class PlainFields {
         try {
             fields.forEach(field -> field.setAccessible(true));
             return fields;
-        } catch (InaccessibleObjectException inaccessible) {
+        } catch (RuntimeException inaccessible) {
+            if (!Reflection.isInaccessible(inaccessible)) {
+                throw inaccessible;
+            }
             return openedToKryo(fields.size(), type, inaccessible);
         }
     }
 
     /* A module may have opened its package to Kryo only, which used to be sufficient. Kryo provides the fields that it can access. */
-    private static List<Field> openedToKryo(int count, Class<?> type, InaccessibleObjectException inaccessible) {
+    private static List<Field> openedToKryo(int count, Class<?> type, RuntimeException inaccessible) {
         List<Field> opened = new ArrayList<>();
         try {
             for (var field : new FieldSerializer<>(new Kryo(), type).getFields()) {

@@ -3,7 +3,6 @@ package org.crdt4j.codec.kryo;
 
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.platform.Reflection;
 
 /** Reads and writes the objects of one plain class, field by field. Immutable and thread-safe. */
 public final class PlainObjects {
@@ -52,7 +52,10 @@ public final class PlainObjects {
                             + " or give it a codec of its own: register(" + type.getSimpleName()
                             + ".class, id, writer, reader)",
                     none);
-        } catch (InaccessibleObjectException inaccessible) {
+        } catch (RuntimeException inaccessible) {
+            if (!Reflection.isInaccessible(inaccessible)) {
+                throw inaccessible;
+            }
             throw new IllegalArgumentException(
                     "cannot construct " + type.getName() + ": its module has to open its package to org.crdt4j.core",
                     inaccessible);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
+import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class Compactor {
     private static final int REPORTS_UNTIL_AWAITED = 6;
 
     private final ReplicaState state;
-    private final InstantSource time;
+    private final Clock time;
     private final BooleanSupplier mayBeForked;
     private final Census census;
     private final ReportSchedule schedule;
@@ -70,7 +70,7 @@ public final class Compactor {
     public Compactor(
             ReplicaState state,
             Updates updates,
-            InstantSource time,
+            Clock time,
             long patience,
             @Nullable ForgetAfter forgetAfter,
             Function<Boolean, Set<ReplicaId>> handedOver,

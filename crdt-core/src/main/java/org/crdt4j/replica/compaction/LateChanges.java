@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.LateChange;
 import org.crdt4j.replica.listen.Callbacks;
 import org.crdt4j.replica.listen.Sinks;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells the application of changes that came after the traces which they needed were forgotten. Guarded by the replica's lock. */
 public final class LateChanges implements Upkeep {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     private final String replica;
     private final ReplicaState state;

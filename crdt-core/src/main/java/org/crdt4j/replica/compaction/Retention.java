@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
+import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
@@ -13,11 +13,11 @@ public final class Retention implements Upkeep {
     private static final long MILLIS_BETWEEN_TICKS = 60_000;
 
     private final ReplicaState state;
-    private final InstantSource time;
+    private final Clock time;
     private final long millis;
     private long collectedAt;
 
-    public Retention(ReplicaState state, InstantSource time, Duration retention) {
+    public Retention(ReplicaState state, Clock time, Duration retention) {
         this.state = state;
         this.time = time;
         this.millis = retention.toMillis();

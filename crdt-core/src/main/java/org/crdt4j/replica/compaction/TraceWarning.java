@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
@@ -14,7 +14,7 @@ import org.crdt4j.set.RemoveWinsSet;
 /** Logs once that the traces of removed data outweigh the live data, and names the setting. Guarded by the replica's lock. */
 public final class TraceWarning implements Upkeep {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     /* fewer take less than a megabyte */
     private static final long MANY = 5_000;

@@ -23,11 +23,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.platform.Crc32c;
+import org.crdt4j.platform.InputStreams;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
 
@@ -62,7 +63,7 @@ public final class ExchangeFile {
                             StandardOpenOption.TRUNCATE_EXISTING,
                             StandardOpenOption.WRITE);
                     var checked = new CheckedOutputStream(
-                            new BufferedOutputStream(Channels.newOutputStream(channel)), new CRC32C());
+                            new BufferedOutputStream(Channels.newOutputStream(channel)), Crc32c.create());
                     var out = new DataOutputStream(checked)) {
                 out.write(HEADER);
                 for (byte[] message : messages) {
@@ -161,9 +162,10 @@ public final class ExchangeFile {
 
     private static void readAll(Path file, Consumer<byte[]> action) throws IOException {
         long left = Files.size(file) - HEADER.length - 2 * Integer.BYTES;
-        try (var checked = new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file)), new CRC32C());
+        try (var checked =
+                        new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file)), Crc32c.create());
                 var in = new DataInputStream(checked)) {
-            byte[] header = in.readNBytes(HEADER.length);
+            byte[] header = InputStreams.readUpTo(in, HEADER.length);
             if (!Arrays.equals(header, HEADER)) {
                 throw new CorruptDataException(
                         isNewer(header)
@@ -183,7 +185,7 @@ public final class ExchangeFile {
                 if (length <= 0 || left < 0) { // no message is empty, so zeros end the file at once
                     break;
                 }
-                action.accept(in.readNBytes(length));
+                action.accept(InputStreams.readUpTo(in, length));
             }
         }
         throw new CorruptDataException(file + " is damaged or cut off: export it again");

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.exchange;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.internal.BoundedMap;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.compat.RefusalNotice;
@@ -22,7 +22,7 @@ import org.crdt4j.replica.store.ReplicaCounters;
 /** Tells the application that a peer has refused changes of this replica. Guarded by the replica's lock. */
 public final class RefusedByPeers {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
     private static final int MAX_REMEMBERED = 1_024;
 
     private record Place(ReplicaId peer, String object) {}

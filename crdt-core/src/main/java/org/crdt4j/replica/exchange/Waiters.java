@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.internal.OnDemand;
+import org.crdt4j.platform.Delays;
 import org.crdt4j.replica.store.EventsBeyond;
 import org.crdt4j.replica.store.Token;
 import org.crdt4j.replica.write.ReplicaLock;
@@ -60,8 +61,7 @@ public final class Waiters {
             waiting = OnDemand.list(waiting);
             waiting.add(waiter);
         }
-        long nanos = TimeUnit.NANOSECONDS.convert(timeout);
-        CompletableFuture<Boolean> seen = over.completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS)
+        CompletableFuture<Boolean> seen = Delays.completeOnTimeout(over, false, timeout)
                 .thenApplyAsync(inTime -> {
                     remove(waiter);
                     synchronized (replicaLock.lock) {

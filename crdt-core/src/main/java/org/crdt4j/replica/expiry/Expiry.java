@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.expiry;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.store.LocalIdentity;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Follows the changes of objects, and removes what has expired. Guarded by the replica's lock. */
 public final class Expiry implements Upkeep {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     /* the objects or nested entries of one round, so that updates do not wait long */
     private static final int PORTION = 1_000;
@@ -47,7 +47,7 @@ public final class Expiry implements Upkeep {
     private final LocalIdentity identity;
     private final ReplicaCounters counters;
     private final Journal journal;
-    private final InstantSource time;
+    private final Clock time;
     private final long origin;
     private final Leases leases;
     private final NestedLeases nested;
@@ -76,7 +76,7 @@ public final class Expiry implements Upkeep {
             ObjectLookup lookup,
             Listeners listeners,
             Journal journal,
-            InstantSource time,
+            Clock time,
             Map<String, Duration> timesToLive,
             long notesKeptMillis) {
         this.settings = state.settings();

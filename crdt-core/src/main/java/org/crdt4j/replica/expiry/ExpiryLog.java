@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.expiry;
 
+import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -64,7 +64,7 @@ final class ExpiryLog {
     private final ObjectStore objects;
     private final LocalIdentity identity;
     private final Updates updates;
-    private final InstantSource time;
+    private final Clock time;
 
     /* Long.MAX_VALUE if the notes are never forgotten */
     private final long keptMillis;
@@ -72,7 +72,7 @@ final class ExpiryLog {
     /* the store of each page whose notes were reported */
     private Map<String, DotMap<Object, DotMap<Object, DotSet>>> reported = Collections.emptyMap();
 
-    ExpiryLog(ObjectStore objects, LocalIdentity identity, Updates updates, InstantSource time, long keptMillis) {
+    ExpiryLog(ObjectStore objects, LocalIdentity identity, Updates updates, Clock time, long keptMillis) {
         this.objects = objects;
         this.identity = identity;
         this.updates = updates;

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.expiry;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -15,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
@@ -23,7 +23,7 @@ import org.crdt4j.replica.write.Updates;
 /** Deletes the objects of one prefix that have not changed for their time to live. */
 final class Lifetime {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
     private static final long LONGEST_UNRECORDED_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int NOTES_PER_EVENT = 256;
 
@@ -33,7 +33,7 @@ final class Lifetime {
     final long nanos;
     private final ObjectStore objects;
     private final ExpiryLog log;
-    private final InstantSource time;
+    private final Clock time;
     private final Ages ages;
     private final Deadlines<String> deadlines = new Deadlines<>();
 
@@ -47,8 +47,7 @@ final class Lifetime {
 
     private boolean hasWarned;
 
-    Lifetime(
-            String prefix, Duration duration, ObjectStore objects, Updates updates, ExpiryLog log, InstantSource time) {
+    Lifetime(String prefix, Duration duration, ObjectStore objects, Updates updates, ExpiryLog log, Clock time) {
         this.prefix = prefix;
         this.nanos = duration.toNanos();
         this.objects = objects;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.identity;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +11,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.internal.BoundedMap;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.compat.VersionMark;
 import org.crdt4j.replica.message.Message;
@@ -38,7 +38,7 @@ public final class ForkGuard implements IdentityGuard {
      * Without a stamp, as from an older version, there are two proofs: the peer knows more events of this replica than it has made, or one that it
      * has not sent since it was opened. */
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
     private static final int MAX_REMEMBERED = 64;
 
     /* The stamp of an answer may be lost. After this many answers without rows, the peer is taken for an older version that sends only pieces. */

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.identity;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.time.InstantSource;
+import java.time.Clock;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -11,6 +9,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.message.Opening;
@@ -44,14 +44,14 @@ public final class RetirementCoordinator implements Upkeep {
     /* about how often a message names an identity: in its version, a clock, a floor and the content */
     private static final int ITEMS_PER_IDENTITY = 4;
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     private final ReplicaState state;
     private final UnconfirmedEvents unconfirmed;
     private final ReplicaLock replicaLock;
     private final Updates updates;
     private final Journal journal;
-    private final InstantSource time;
+    private final Clock time;
     private final Supplier<ReplicaId> identities;
     private final Handover handover;
     private long pausedUntil = Long.MIN_VALUE;
@@ -71,7 +71,7 @@ public final class RetirementCoordinator implements Upkeep {
             Waiters waiters,
             Updates updates,
             Journal journal,
-            InstantSource time,
+            Clock time,
             Supplier<ReplicaId> identities) {
         this.state = state;
         this.unconfirmed = unconfirmed;

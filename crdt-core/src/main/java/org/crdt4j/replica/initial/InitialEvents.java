@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.initial;
 
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
@@ -108,6 +110,7 @@ public final class InitialEvents {
 
     /** Returns the context of an object outside of any replica, whose clock stands still. */
     public static ReplicaContext context(ReplicaId identity, long seconds) {
-        return ReplicaContext.of(identity, new HybridClock(() -> Instant.ofEpochSecond(seconds)), () -> 0);
+        return ReplicaContext.of(
+                identity, new HybridClock(Clock.fixed(Instant.ofEpochSecond(seconds), ZoneOffset.UTC)), () -> 0);
     }
 }

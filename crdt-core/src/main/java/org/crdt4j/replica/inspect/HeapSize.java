@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.platform.PerClass;
+import org.crdt4j.platform.Reflection;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +55,7 @@ public final class HeapSize {
 
     private record Shape(Kind kind, long bytes, List<Field> references) {}
 
-    private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
+    private static final PerClass<Shape> SHAPES = new PerClass<>() {
         @Override
         protected Shape computeValue(Class<?> type) {
             return shapeOf(type);
@@ -165,11 +167,12 @@ public final class HeapSize {
     }
 
     private static Shape shapeOf(Class<?> type) {
-        if (isAnyOf(type, Enum.class, Codec.class, CrdtType.class, ReplicaSettings.class) || type.isHidden()) {
+        if (isAnyOf(type, Enum.class, Codec.class, CrdtType.class, ReplicaSettings.class)
+                || Reflection.isGenerated(type)) {
             return new Shape(Kind.SHARED, 0, List.of());
         } else if (type.isArray()) {
             return new Shape(Kind.ARRAY, width(type.getComponentType()), List.of());
-        } else if (isOfJdk(type)) {
+        } else if (Reflection.isOfPlatform(type)) {
             boolean holdsOthers = isAnyOf(
                     type,
                     Map.class,
@@ -182,13 +185,13 @@ public final class HeapSize {
         long size = HEADER;
         List<Field> references = new ArrayList<>();
         Class<?> level = type;
-        for (; !isOfJdk(level); level = level.getSuperclass()) {
+        for (; !Reflection.isOfPlatform(level); level = level.getSuperclass()) {
             for (Field field : level.getDeclaredFields()) {
                 if (Modifier.isStatic(field.getModifiers())) {
                     continue;
                 }
                 size += width(field.getType());
-                if (!field.getType().isPrimitive() && field.trySetAccessible()) {
+                if (!field.getType().isPrimitive() && Reflection.trySetAccessible(field)) {
                     references.add(field);
                 } else if (!field.getType().isPrimitive()) {
                     size += 2 * COLLECTION; // a value of a module that is not open to this one
@@ -206,11 +209,6 @@ public final class HeapSize {
             }
         }
         return false;
-    }
-
-    private static boolean isOfJdk(Class<?> type) {
-        ClassLoader loader = type.getClassLoader();
-        return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
     }
 
     private static int width(Class<?> type) {

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.platform.InputStreams;
 import org.crdt4j.replica.Storage;
 
 /** Reads the parts of a stored snapshot one at a time; {@link Checkpoint} describes them. */
@@ -43,7 +44,7 @@ public final class SnapshotReader implements Closeable {
     byte[] part() {
         try {
             int length = parts.readInt();
-            byte[] part = length < 0 ? new byte[0] : stream.readNBytes(length);
+            byte[] part = length < 0 ? new byte[0] : InputStreams.readUpTo(stream, length);
             if (part.length != length) {
                 throw cutOff();
             }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.internal.OnDemand;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.store.EventsBeyond;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The listeners of single objects and of name prefixes. Guarded by the replica's lock; the callback queue calls the listeners without it. */
 public final class Listeners {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     /* An object is only observed while it has listeners. The changes of a message or an update are announced when all are applied, so
      * that every listener sees the version that belongs to the change. */

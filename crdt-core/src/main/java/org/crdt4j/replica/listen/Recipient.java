@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 
 /**
  * Application code that receives calls until its subscription is closed; queued calls are then dropped. Two subscriptions of the same code
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 final class Recipient<T> {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     private final Consumer<? super T> code;
     private final AtomicLong failures;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.repair;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.FutureWrites;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
@@ -29,7 +29,7 @@ public final class ClockCorrection implements Upkeep {
     /* The clock is reset to the wall clock, and each write with a refused time gets a new event with the present time. The old event must stay unchanged,
      * since it may have reached a peer whose clock was ahead too. */
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
     private static final int MAX_WRITES_OF_AN_EVENT = 4_096;
 
     private final String name;

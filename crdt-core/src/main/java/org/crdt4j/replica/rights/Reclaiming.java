@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.rights;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +12,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.internal.OnDemand;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
@@ -23,7 +23,7 @@ import org.crdt4j.replica.write.Updates;
 /** Reclaims the rights of a replica in all bounded counters, and logs overdrafts. Guarded by the replica's lock. */
 public final class Reclaiming implements Upkeep {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     private final LocalIdentity identity;
     private final ObjectStore objects;

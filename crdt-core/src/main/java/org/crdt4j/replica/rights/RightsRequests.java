@@ -2,8 +2,8 @@
 package org.crdt4j.replica.rights;
 
 import java.math.BigInteger;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -52,7 +52,7 @@ public final class RightsRequests implements Upkeep {
     private final Received received;
     private final ReplicaLock replicaLock;
     private final Updates updates;
-    private final InstantSource time;
+    private final Clock time;
     private final InternalSet<Request> open;
     private List<Waiter> waiting = Collections.emptyList();
 
@@ -66,7 +66,7 @@ public final class RightsRequests implements Upkeep {
             Received received,
             ReplicaLock replicaLock,
             Updates updates,
-            InstantSource time) {
+            Clock time) {
         this.identity = identity;
         this.objects = objects;
         this.received = received;

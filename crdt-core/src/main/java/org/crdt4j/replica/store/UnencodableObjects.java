@@ -11,6 +11,8 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Article;
 import org.crdt4j.internal.OnDemand;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 
 /**
  * The objects that could not be encoded for sending or storing. They are retried each time, and do not block other objects. Guarded by the
@@ -18,7 +20,7 @@ import org.crdt4j.internal.OnDemand;
  */
 public final class UnencodableObjects {
 
-    private static final System.Logger LOG = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOG = Logger.named("org.crdt4j.replica");
     private static final int MAX_REASONS = 1_000;
 
     private Map<String, String> reasons = Collections.emptyMap();
@@ -35,7 +37,7 @@ public final class UnencodableObjects {
             reasons = OnDemand.map(reasons);
             reasons.put(entry.name(), reason);
             LOG.log(
-                    System.Logger.Level.WARNING,
+                    Level.WARNING,
                     PrintableText.escape(ObjectNames.quoted(entry.name()))
                             + " has something that cannot be encoded: peers do not get the object, and no"
                             + " snapshot takes the place of the records. "

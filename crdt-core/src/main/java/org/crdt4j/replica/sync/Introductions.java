@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.sync;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -16,6 +14,8 @@ import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.BoundedMap;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.compat.VersionMark;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * the tag of its sender's profile, and the profiles are kept by tag. A request with the local tag needs nothing more.
  */
 public final class Introductions {
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
     private static final int MAX_PROFILES = 64;
     private static final int MAX_PEERS = 1_024;
     private static final int MAX_TAGGED_DIGESTS = 16;

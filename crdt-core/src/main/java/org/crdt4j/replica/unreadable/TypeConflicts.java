@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.unreadable;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.TypeConflict;
 import org.crdt4j.replica.listen.Callbacks;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells the application of names that have content of several types. Guarded by the replica's lock. */
 public final class TypeConflicts implements Upkeep {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     private final String replica;
     private final ReplicaState state;

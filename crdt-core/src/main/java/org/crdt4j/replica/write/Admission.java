@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.write;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -24,6 +23,7 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.document.Document;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.op.OperationLog;
+import org.crdt4j.platform.Clocks;
 import org.crdt4j.replica.large.DeltaSplitter;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
@@ -153,7 +153,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
      */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void checkUpdate(
             CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-        T trial = type.create(ReplicaContext.of(id, new HybridClock(() -> Instant.EPOCH)));
+        T trial = type.create(ReplicaContext.of(id, new HybridClock(Clocks.EPOCH)));
         D delta = trial.inOneDelta(() -> mutators.accept(trial));
         checkContent(type, delta);
     }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Frame;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Synchronises the spaces that an application uses with a server. Thread-safe. */
 public final class Client {
 
-    static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
+    static final Logger LOGGER = Logger.named("org.crdt4j.spaces");
 
     final SpaceHost spaces;
     final Device device;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
@@ -10,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
@@ -184,7 +184,7 @@ final class Connection {
         private void greet(SocketConnection opened, String token) {
             if (current == this) {
                 socket = opened;
-                greetedAt = network.clock().millis();
+                greetedAt = network.currentTimeMillis();
                 send(new Frame.Hello(Frame.VERSION, client.device.key(), token));
                 send(Capability.announcement(Capability.all()));
             } else {
@@ -243,7 +243,7 @@ final class Connection {
             if (frame instanceof Frame.Bye bye) {
                 fail(Reasons.ofServer(bye.reason()));
             } else if (frame instanceof Frame.Welcome welcome && !isWelcome) {
-                client.device.setTime(welcome.millis(), network.clock().millis() - greetedAt);
+                client.device.setTime(welcome.millis(), network.currentTimeMillis() - greetedAt);
                 maxMessageBytes = Math.min(welcome.maxMessageBytes(), network.maxMessageBytes());
                 isWelcome = true;
             } else if (!isWelcome) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.lang.System.Logger.Level;
+import org.crdt4j.platform.Logger.Level;
 import java.util.List;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.OwnChanges;

@@ -2,10 +2,11 @@
 package org.crdt4j.spaces.client;
 
 import java.security.SecureRandom;
-import java.time.Instant;
-import java.time.InstantSource;
+import java.time.Clock;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.platform.Clocks;
 import org.crdt4j.spaces.protocol.DeviceKey;
 import org.crdt4j.spaces.protocol.Input;
 import org.crdt4j.spaces.protocol.Output;
@@ -13,7 +14,7 @@ import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.Store;
 
 /** The key of a client, and its time, which is that of the server as far as it is known. Thread-safe. */
-public final class Device implements InstantSource {
+public final class Device {
 
     private static final String BEHIND = "clock";
 
@@ -24,14 +25,14 @@ public final class Device implements InstantSource {
     private static final long LONGEST_DELAY_MILLIS = 30_000;
 
     private final Store store;
-    private final InstantSource clock;
+    private final LongSupplier clock;
     private final DeviceKey key;
     private final long run = new SecureRandom().nextLong();
     private volatile long offset;
     private long saved;
 
     /** Reads the key from a store, or makes one. */
-    public Device(Store store, InstantSource clock) {
+    public Device(Store store, LongSupplier clock) {
         this.store = store;
         this.clock = clock;
         key = new DeviceKey(Secrets.of(store, "device", DeviceKey.BYTES));
@@ -49,9 +50,9 @@ public final class Device implements InstantSource {
         return key.identity(space, number ^ run);
     }
 
-    @Override
-    public Instant instant() {
-        return clock.instant().plusMillis(offset);
+    /** Returns the time of the server, as far as it is known. */
+    public Clock time() {
+        return Clocks.ofMillis(() -> clock.getAsLong() + offset);
     }
 
     /**
@@ -62,7 +63,7 @@ public final class Device implements InstantSource {
      */
     @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
     void setTime(long serverMillis, long delayMillis) {
-        long difference = serverMillis - clock.millis();
+        long difference = serverMillis - clock.getAsLong();
         long delay = Math.max(0, Math.min(delayMillis, LONGEST_DELAY_MILLIS));
         offset = -LEAST_MILLIS - delay < difference && difference < LEAST_MILLIS ? 0 : difference;
         long behind = Math.max(0, offset);

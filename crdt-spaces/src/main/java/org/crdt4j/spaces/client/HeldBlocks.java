@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.lang.System.Logger.Level;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.crdt4j.platform.Hex;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.protocol.Block;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
@@ -40,7 +40,7 @@ final class HeldBlocks {
     static void add(Client client, Track track, int generation, List<byte[]> blocks) {
         Map<String, byte @Nullable []> marks = new HashMap<>();
         for (byte[] block : blocks) {
-            marks.put(PREFIX + HexFormat.of().toHexDigits(Block.of(block).key().high()), block);
+            marks.put(PREFIX + Hex.of(Block.of(block).key().high()), block);
         }
         if (track.cursor.generation() == Cursor.ANY) { // the next start finds the space by its cursor
             marks.putAll(track.cursor.toMarks());

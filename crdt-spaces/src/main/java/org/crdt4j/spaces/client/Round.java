@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Capability;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.lang.System.Logger.Level;
 import java.util.List;
 import org.crdt4j.codec.ClassConflict;
 import org.crdt4j.codec.ClassLayouts;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.host.StoredClasses;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.sync.SyncReason;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +16,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.OwnChanges;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.ReplicaObjects;
@@ -154,7 +154,7 @@ final class Shelf {
                 return;
             }
             String mark = PREFIX + UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8));
-            Instant now = client.device.instant().truncatedTo(ChronoUnit.MILLIS);
+            Instant now = client.device.time().instant().truncatedTo(ChronoUnit.MILLIS);
             describe(new Work(mark, space, reason, now, generation, changes.from(), changes.to(), changes.objects()));
             marks.put(CHANGES + mark, Entries.pack(changes.messages()));
             marks.put(SURROUNDINGS + mark, Entries.pack(changes.surroundings()));

@@ -12,6 +12,7 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.platform.InputStreams;
 
 /** The bytes of a mark of the history: the format number 1, then counts, texts and data as a zlib stream. */
 final class Bytes {
@@ -78,7 +79,7 @@ final class Bytes {
                 throw damaged();
             }
             try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(mark, 1, mark.length - 1))) {
-                plain = ByteBuffer.wrap(in.readAllBytes());
+                plain = ByteBuffer.wrap(InputStreams.readUpTo(in, Integer.MAX_VALUE));
             } catch (IOException failure) {
                 CorruptDataException damaged = damaged();
                 damaged.initCause(failure);

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.host;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.crdt4j.platform.Delays;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.jspecify.annotations.Nullable;
 
 /** Sends signals in order without waiting for the store, and passes on those that arrive. The first byte is the kind. Thread-safe. */
 public final class Signals {
@@ -51,8 +53,8 @@ public final class Signals {
     /** Waits briefly for the queued signals, so that other processes learn that the users of this one have left. */
     public void flush() {
         if (!queue.isIdle()) {
-            queue.submit(() -> {}, false)
-                    .completeOnTimeout(null, FLUSH_SECONDS, TimeUnit.SECONDS)
+            Delays.<@Nullable Void>completeOnTimeout(
+                            queue.submit(() -> {}, false), null, Duration.ofSeconds(FLUSH_SECONDS))
                     .join();
         }
     }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.host;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,6 +9,8 @@ import org.crdt4j.codec.ClassConflict;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ReplicaClasses;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.protocol.Secrets;
@@ -24,7 +24,7 @@ import org.crdt4j.spaces.store.StoreException;
  */
 public final class StoredClasses {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.spaces");
     private static final String MARK = "classes";
     private static final String PLACE = "the store";
 

@@ -3,11 +3,11 @@ package org.crdt4j.spaces.initial;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.platform.Hex;
 import org.crdt4j.replica.InitialContent;
 import org.crdt4j.replica.InitialContent.Event;
 import org.crdt4j.spaces.protocol.Input;
@@ -51,7 +51,7 @@ public record Claims(Store store, String space) {
     }
 
     private static String nameOf(ReplicaId identity) {
-        return PREFIX + HexFormat.of().toHexDigits(InitialContent.objectOf(identity));
+        return PREFIX + Hex.of(InitialContent.objectOf(identity));
     }
 
     /** Claims an object that has no initial content in the log, and returns the event that has won. Its message is empty if a client has it. */

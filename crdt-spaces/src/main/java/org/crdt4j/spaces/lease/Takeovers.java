@@ -4,11 +4,11 @@ package org.crdt4j.spaces.lease;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.platform.Hex;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +39,11 @@ public final class Takeovers {
     }
 
     private static String prefix(ReplicaId identity) {
-        return PREFIX + HexFormat.of().toHexDigits(identity.id()) + "/";
+        return PREFIX + Hex.of(identity.id()) + "/";
     }
 
     private static String name(ReplicaId identity, long lastEvent) {
-        return prefix(identity) + HexFormat.of().toHexDigits(lastEvent);
+        return prefix(identity) + Hex.of(lastEvent);
     }
 
     private static byte[] valueOf(int lineage) {

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.rights;
 
-import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.InsufficientRightsException;
+import org.crdt4j.platform.Hex;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.loaded.LoadedSpace;
@@ -60,8 +60,7 @@ public final class StrandedRights {
         Set<Long> recorded = new HashSet<>();
         List<Store.Mark> page = store.marks(Secrets.SPACE, MARKS, "", PAGE);
         while (!page.isEmpty()) {
-            page.forEach(mark ->
-                    recorded.add(HexFormat.fromHexDigitsToLong(mark.name().substring(MARKS.length()))));
+            page.forEach(mark -> recorded.add(Long.parseUnsignedLong(mark.name().substring(MARKS.length()), 16)));
             page = page.size() < PAGE
                     ? List.of()
                     : store.marks(Secrets.SPACE, MARKS, page.get(PAGE - 1).name(), PAGE);
@@ -83,7 +82,7 @@ public final class StrandedRights {
     }
 
     private void record(long identity) {
-        String name = MARKS + HexFormat.of().toHexDigits(identity);
+        String name = MARKS + Hex.of(identity);
         Map<String, byte @Nullable []> mark = new HashMap<>();
         mark.put(name, new byte[] {1});
         store.mark(Secrets.SPACE, Secrets.generation(store), name, null, mark);
@@ -123,13 +122,12 @@ public final class StrandedRights {
 
     /** Returns whether an identity of the pool is the one that may take the unclaimed rights of a space. */
     boolean isHeirOfUnclaimed(String space, long leased) {
-        return Arrays.equals(
-                store.mark(space, HEIRS + HexFormat.of().toHexDigits(Unclaimed.OWNER.id())), bytesOf(leased));
+        return Arrays.equals(store.mark(space, HEIRS + Hex.of(Unclaimed.OWNER.id())), bytesOf(leased));
     }
 
     /* Processes that reclaimed at the same time would each sell the same rights. So a mark names the one identity that may. */
     private boolean becomeHeir(LoadedSpace loaded, ReplicaId owner, Set<Long> former) {
-        String name = HEIRS + HexFormat.of().toHexDigits(owner.id());
+        String name = HEIRS + Hex.of(owner.id());
         byte[] own = bytesOf(loaded.lease().lease.identity());
         byte[] heir = store.mark(loaded.name(), name);
         if (heir != null && former.stream().noneMatch(identity -> Arrays.equals(heir, bytesOf(identity)))) {

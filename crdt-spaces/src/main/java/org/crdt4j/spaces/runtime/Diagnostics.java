@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.runtime;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /** Counts and logs what happens to open spaces. Thread-safe. */
 public final class Diagnostics {
 
-    public static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
+    public static final Logger LOGGER = Logger.named("org.crdt4j.spaces");
 
     public final LongAdder loads = new LongAdder();
     public final LongAdder commits = new LongAdder();

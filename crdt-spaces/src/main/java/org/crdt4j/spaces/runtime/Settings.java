@@ -41,10 +41,14 @@ public record Settings(
 
     /** Returns the builder of the replica of a loaded space. It has a random identity until it resumes that of a lease. */
     public ReplicaBuilder replica(String space, int recentEventBytes) {
-        ReplicaBuilder builder =
-                Replica.builder(PrintableText.escape(space)).codec(codec).random(RANDOM);
+        ReplicaBuilder builder = ReplicaLog.withIdentities(
+                Replica.builder(PrintableText.escape(space)).codec(codec), Settings::newIdentity);
         builder.recentEventBytes(recentEventBytes);
         configurations.forEach(each -> each.accept(builder));
-        return ReplicaLog.hosted(builder).storage(Storage.none()).id(ReplicaId.random(RANDOM));
+        return ReplicaLog.hosted(builder).storage(Storage.none()).id(newIdentity());
+    }
+
+    private static ReplicaId newIdentity() {
+        return ReplicaId.of(RANDOM.nextLong());
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** What the sessions of one endpoint share: who watches which space, and the news of the store. Thread-safe. */
 public final class Hub implements SocketEndpoint {
 
-    static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
+    static final Logger LOGGER = Logger.named("org.crdt4j.spaces");
 
     /** The first byte of the signals between endpoints. One of the kinds below follows. */
     private static final byte SIGNAL = 2;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
-import java.time.InstantSource;
+import java.time.Clock;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Rules(
         Authenticator<User> users,
-        InstantSource clock,
+        Clock clock,
         long pollTicks,
         long recheckTicks,
         int maxMessageBytes,

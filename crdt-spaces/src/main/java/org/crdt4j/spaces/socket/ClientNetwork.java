@@ -7,7 +7,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import org.crdt4j.platform.Delays;
+import org.crdt4j.platform.VirtualMachine;
 
 /** How a client reaches its server, and its time. Implement it for another WebSocket library, or for a test. Thread-safe. */
 public interface ClientNetwork {
@@ -17,8 +18,13 @@ public interface ClientNetwork {
      *
      * @param server an address such as {@code wss://example.com/spaces}
      * @throws IllegalArgumentException unless it begins with {@code ws://} or {@code wss://} and has a host
+     * @throws UnsupportedOperationException on Android, which lacks that client
      */
     static ClientNetwork webSocket(URI server) {
+        if (VirtualMachine.isAndroid()) {
+            throw new UnsupportedOperationException(
+                    "Android has no java.net.http: call server(network, tokens) with the network of crdt-android");
+        }
         return new JdkNetwork(server, null);
     }
 
@@ -41,14 +47,18 @@ public interface ClientNetwork {
         return Integer.MAX_VALUE;
     }
 
-    /** {@return the clock of the device} It may be wrong. */
+    /** {@return the time of the device, in milliseconds since 1970} It may be wrong. The default is {@link #clock} on a JVM, and the system's time on Android. */
+    default long currentTimeMillis() {
+        return VirtualMachine.isAndroid() ? System.currentTimeMillis() : clock().millis();
+    }
+
+    /** {@return the clock of the device} It may be wrong. On Android it is not used: override {@link #currentTimeMillis} there. */
     default InstantSource clock() {
         return InstantSource.system();
     }
 
     /** Runs a short task after a delay, on any thread. The client has no other timer. */
     default void schedule(Duration delay, Runnable task) {
-        CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-                .execute(task);
+        Delays.runAfter(delay, task);
     }
 }

@@ -7,7 +7,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -91,9 +90,9 @@ public final class Handshake {
         while (at < raw.length) {
             if (raw[at] == '%'
                     && at + 2 < raw.length
-                    && HexFormat.isHexDigit(raw[at + 1])
-                    && HexFormat.isHexDigit(raw[at + 2])) {
-                bytes.write(HexFormat.fromHexDigit(raw[at + 1]) << 4 | HexFormat.fromHexDigit(raw[at + 2]));
+                    && Character.digit(raw[at + 1], 16) >= 0
+                    && Character.digit(raw[at + 2], 16) >= 0) {
+                bytes.write(Character.digit(raw[at + 1], 16) << 4 | Character.digit(raw[at + 2], 16));
                 at += 3;
             } else {
                 bytes.write(raw[at++]);

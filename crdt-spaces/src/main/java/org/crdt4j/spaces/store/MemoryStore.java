@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.store;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -15,7 +16,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.crdt4j.platform.Clocks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Listeners are called on the thread that writes, after its commit, so two commits may be reported in either order.
  */
 public final class MemoryStore implements Store {
-    private final InstantSource clock;
-    private final RandomGenerator random;
+    private final Clock clock;
+    private final LongSupplier random;
     private final NavigableMap<String, MemoryLog> logs = new TreeMap<>(MemoryLog.BY_CODE_POINT);
     private final Map<Long, MemoryLease> pool = new LinkedHashMap<>();
     private final NavigableMap<Long, Changed> feed = new TreeMap<>();
@@ -34,13 +37,14 @@ public final class MemoryStore implements Store {
 
     /** Creates an empty store. */
     public MemoryStore() {
-        this(InstantSource.system(), new SplittableRandom());
+        this.clock = Clock.systemUTC();
+        this.random = new SplittableRandom()::nextLong;
     }
 
     /** Creates an empty store that takes times from the clock, and identities and tags from the generator. */
     public MemoryStore(InstantSource clock, RandomGenerator random) {
-        this.clock = clock;
-        this.random = random;
+        this.clock = Clocks.of(clock);
+        this.random = random::nextLong;
     }
 
     @Override
@@ -49,7 +53,7 @@ public final class MemoryStore implements Store {
                 .filter(MemoryLease::isFree)
                 .map(MemoryLease::identity)
                 .findFirst()
-                .orElseGet(() -> random.nextLong() | 1);
+                .orElseGet(() -> random.getAsLong() | 1);
         return take(identity, duration);
     }
 
@@ -142,7 +146,7 @@ public final class MemoryStore implements Store {
     }
 
     private synchronized Head beginGeneration(String space) {
-        Head head = new Head(log(space).head().generation() + 1, 0, random.nextLong());
+        Head head = new Head(log(space).head().generation() + 1, 0, random.getAsLong());
         logs.put(space, new MemoryLog(head));
         report(space, head);
         return head;
@@ -290,7 +294,7 @@ public final class MemoryStore implements Store {
                     throw new FencedException(false);
                 }
                 long now = clock.millis();
-                long tag = random.nextLong();
+                long tag = random.getAsLong();
                 expires = now + millis;
                 Map<String, Head> heads = new HashMap<>();
                 for (Append append : batch) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket.link;
 
-import java.lang.System.Logger.Level;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -11,13 +10,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.threads.Workers;
 
 /** The open WebSockets of one endpoint, with the timer and the memory that they share. Thread-safe. */
 public final class Links implements AutoCloseable {
 
-    static final System.Logger LOG = System.getLogger("org.crdt4j.spaces.socket");
+    static final Logger LOG = Logger.named("org.crdt4j.spaces.socket");
     static final int TICKS_A_SECOND = 10;
 
     private static final String THREAD_NAME = "crdt4j-sockets";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket.link;
 
-import java.lang.System.Logger.Level;
+import org.crdt4j.platform.Logger.Level;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Collection;

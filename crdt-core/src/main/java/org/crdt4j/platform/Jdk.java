@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.platform;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
+import org.jspecify.annotations.Nullable;
+
+/** The calls that only a JVM can make. Android never loads this class. */
+final class Jdk {
+
+    private Jdk() {}
+
+    static Logger logger(String name) {
+        return new SystemLogger(name);
+    }
+
+    static <T> Function<Class<?>, T> classValue(Function<Class<?>, T> compute) {
+        ClassValue<T> values = new ClassValue<>() {
+            @Override
+            protected T computeValue(Class<?> type) {
+                return compute.apply(type);
+            }
+        };
+        return values::get;
+    }
+
+    static boolean isHidden(Class<?> type) {
+        return type.isHidden();
+    }
+
+    static ClassLoader platformClassLoader() {
+        return ClassLoader.getPlatformClassLoader();
+    }
+
+    static Checksum crc32c() {
+        return new CRC32C();
+    }
+
+    static <T extends @Nullable Object> CompletableFuture<T> completeOnTimeout(
+            CompletableFuture<T> future, T value, long nanos) {
+        return future.completeOnTimeout(value, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    static void runAfter(long nanos, Runnable task) {
+        CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(task);
+    }
+}
