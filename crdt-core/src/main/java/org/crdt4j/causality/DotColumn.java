@@ -3,6 +3,7 @@ package org.crdt4j.causality;
 
 import java.util.Arrays;
 import org.crdt4j.internal.Numbering;
+import org.crdt4j.platform.ArrayComparison;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,7 +130,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
         int found = 0;
         int row = 0;
         while (true) {
-            int step = Arrays.mismatch(words, row, rows, other.words, row, rows);
+            int step = ArrayComparison.mismatch(words, row, rows, other.words, row, rows);
             if (step < 0) {
                 return Arrays.copyOf(differing, found);
             }

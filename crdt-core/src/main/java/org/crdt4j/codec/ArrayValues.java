@@ -202,7 +202,7 @@ final class ArrayValues {
             throw Refusals.unknownTag((int) id);
         }
         for (long left = dimensions - 1; left > 0; left--) {
-            element = element.arrayType();
+            element = Array.newInstance(element, 0).getClass();
         }
         @Nullable Object[] array = (Object[]) Array.newInstance(element, in.readSize());
         for (int index = 0; index < array.length; index++) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.IntStream;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.platform.ArrayComparison;
 
 /** A growing byte array. */
 final class ByteWriter {
@@ -170,7 +171,7 @@ final class ByteWriter {
 
     /** Returns whether the bytes between two positions are the same as those written after them. */
     boolean isRepeated(int start, int end) {
-        return Arrays.equals(bytes, start, end, bytes, end, size);
+        return ArrayComparison.equals(bytes, start, end, bytes, end, size);
     }
 
     void writeZigzag(long number) {
@@ -201,7 +202,7 @@ final class ByteWriter {
     boolean sortEntries(int[] starts, int[] keyEnds) {
         byte[] source = Arrays.copyOfRange(bytes, starts[0], size);
         int base = starts[0];
-        Comparator<Integer> byKey = (one, other) -> Arrays.compareUnsigned(
+        Comparator<Integer> byKey = (one, other) -> ArrayComparison.compareUnsigned(
                 source, starts[one] - base, keyEnds[one] - base, source, starts[other] - base, keyEnds[other] - base);
         Integer[] order =
                 IntStream.range(0, keyEnds.length).boxed().sorted(byKey).toArray(Integer[]::new);

@@ -4,7 +4,6 @@ package org.crdt4j.codec;
 import static java.util.Map.entry;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.internal.Collisions;
+import org.crdt4j.platform.ArrayComparison;
 import org.jspecify.annotations.Nullable;
 
 /** Values that contain other values. Sets and maps are written in the order of their bytes, regardless of their order in memory. */
@@ -152,7 +152,7 @@ final class Containers {
         void check(int from) {
             int to = bytes.position();
             byte[] all = bytes.bytes();
-            if (start >= 0 && Arrays.compareUnsigned(all, start, end, all, from, to) >= 0) {
+            if (start >= 0 && ArrayComparison.compareUnsigned(all, start, end, all, from, to) >= 0) {
                 throw WireInput.corrupt("elements or keys that are not in order");
             }
             start = from;

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 
 /** Searches byte arrays, eight bytes at a time. */
 final class Octets {
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101_0101_0101_0101L;
     private static final long TOPS = 0x8080_8080_8080_8080L;
 
@@ -16,12 +13,12 @@ final class Octets {
 
     /** Returns eight bytes as a number, the first one as the highest. */
     static long bigEndian(byte[] bytes, int at) {
-        return Long.reverseBytes((long) LONGS.get(bytes, at));
+        return ByteBuffer.wrap(bytes).getLong(at);
     }
 
     /** Stores a number in eight bytes, the highest one first. */
     static void putBigEndian(byte[] bytes, int at, long number) {
-        LONGS.set(bytes, at, Long.reverseBytes(number));
+        ByteBuffer.wrap(bytes).putLong(at, number);
     }
 
     /** Returns whether all bytes from one position (inclusive) to another (exclusive) are ASCII. */
@@ -29,7 +26,7 @@ final class Octets {
         long seen = 0;
         int at = from;
         for (; at <= to - Long.BYTES; at += Long.BYTES) {
-            seen |= (long) LONGS.get(bytes, at);
+            seen |= bigEndian(bytes, at);
         }
         for (; at < to; at++) {
             seen |= bytes[at];
@@ -42,7 +39,7 @@ final class Octets {
         long wanted = ONES * octet;
         int at = 0;
         for (; at <= bytes.length - Long.BYTES; at += Long.BYTES) {
-            long difference = (long) LONGS.get(bytes, at) ^ wanted;
+            long difference = bigEndian(bytes, at) ^ wanted;
             if ((difference - ONES & ~difference & TOPS) != 0) {
                 return true;
             }

@@ -2,13 +2,13 @@
 package org.crdt4j.codec;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
 import org.crdt4j.internal.CollectionConverter;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.platform.ArrayComparison;
 import org.jspecify.annotations.Nullable;
 
 /** One position in the stored form of a record: an existing or a removed component. */
@@ -118,6 +118,6 @@ final class RecordPlace {
             expected = in.encode(part.standIn());
             standIn = expected;
         }
-        return Arrays.equals(in.bytes().bytes(), start, in.bytes().position(), expected, 0, expected.length);
+        return ArrayComparison.equals(in.bytes().bytes(), start, in.bytes().position(), expected, 0, expected.length);
     }
 }

@@ -50,6 +50,11 @@ final class Remainders {
             this.hash = System.identityHashCode(instance);
         }
 
+        @SuppressWarnings("ReferenceEquality") // an equal record has its own remainder
+        boolean isOf(Probe probe) {
+            return get() == probe.instance;
+        }
+
         @Override
         public int hashCode() {
             return hash;
@@ -57,7 +62,7 @@ final class Remainders {
 
         @Override
         public boolean equals(Object object) {
-            return this == object || (object instanceof Probe probe && refersTo(probe.instance));
+            return this == object || (object instanceof Probe probe && isOf(probe));
         }
     }
 
@@ -70,7 +75,7 @@ final class Remainders {
 
         @Override
         public boolean equals(Object object) {
-            return object instanceof Instance other && other.refersTo(instance);
+            return object instanceof Instance other && other.isOf(this);
         }
     }
 }

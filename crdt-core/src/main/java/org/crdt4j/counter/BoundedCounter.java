@@ -13,6 +13,7 @@ import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.error.InsufficientRightsException;
+import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +72,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
      */
     @Override
     public Long value() {
-        return bigValue().longValueExact();
+        return Exact.toLong(bigValue());
     }
 
     /**
@@ -219,7 +220,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
                     "rights are reclaimed from a replica that is gone, and " + gone + " is this one or the heir");
         }
         context.rightsRule().checkReceiver(heir);
-        long amount = Reclaims.usable(state(), gone).longValueExact();
+        long amount = Exact.toLong(Reclaims.usable(state(), gone));
         return amount == 0 ? Rights.none() : commit(Reclaims.take(state(), gone, heir, amount));
     }
 

@@ -23,6 +23,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +78,7 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
      * @throws ArithmeticException if the count does not fit; then use {@link #bigValue}
      */
     public long get(Object key) {
-        return bigValue(key).longValueExact();
+        return Exact.toLong(bigValue(key));
     }
 
     /**

@@ -10,6 +10,7 @@ import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.platform.Exact;
 
 /**
  * A counter that only grows (G-counter).
@@ -57,7 +58,7 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
     @Override
     public Long value() {
         long sum = counts.all().smallSum(0);
-        return sum >= 0 ? sum : bigValue().longValueExact();
+        return sum >= 0 ? sum : Exact.toLong(bigValue());
     }
 
     /**

@@ -18,6 +18,7 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.LiveMaxima;
 import org.crdt4j.internal.Maxima;
+import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     public Long value() {
         long ups = counts.all().smallSum(UP);
         long downs = counts.all().smallSum(DOWN);
-        return ups >= 0 && downs >= 0 ? ups - downs : bigValue().longValueExact();
+        return ups >= 0 && downs >= 0 ? ups - downs : Exact.toLong(bigValue());
     }
 
     /**

@@ -16,6 +16,7 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
      */
     @Override
     public Long value() {
-        return bigValue().longValueExact();
+        return Exact.toLong(bigValue());
     }
 
     /**

@@ -19,6 +19,7 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.Maxima;
 import org.crdt4j.internal.SortedTree;
+import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -241,9 +242,7 @@ public final class Rights implements Delta<Rights> {
         grants.values().removeIf(amount -> amount == 0);
         Rights split = of(grants, usedTally().renamed(before.usedTally(), old, next));
         BigInteger balance = split.balanceOf(next);
-        return balance.signum() < 0
-                ? split.join(given(old, next, balance.negate().longValueExact()))
-                : split;
+        return balance.signum() < 0 ? split.join(given(old, next, Exact.toLong(balance.negate()))) : split;
     }
 
     /** Returns what each replica has incremented, transferred and decremented beyond an earlier state. */

@@ -237,7 +237,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         }
         isMendingRequested |= scope.isMendingRequested();
         boolean grew = delta.addSeenTo(replicaContext.context());
-        report(deferred == null ? null : deferred.getPlain());
+        report(deferred == null ? null : deferred.get());
         return grew || scope.changed();
     }
 
@@ -384,7 +384,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      */
     protected final void report(@Nullable C change) {
         if (changeOfJoin != null) {
-            changeOfJoin.setPlain(change);
+            changeOfJoin.lazySet(change);
         } else if (observer != null && change != null) {
             observer.accept(change);
         }

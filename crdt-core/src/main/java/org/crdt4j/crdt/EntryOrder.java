@@ -10,6 +10,7 @@ import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.internal.Numbering;
+import org.crdt4j.platform.ArrayComparison;
 
 /**
  * The order in which the entries of a dot map are written: by their smallest dots. Keys without dots come first; entries that dots do not
@@ -150,7 +151,7 @@ final class EntryOrder<K, S extends DotStore<S>> implements DotConsumer {
         int byCounter = Long.compare(counters[one], counters[other]);
         return byCounter != 0
                 ? byCounter
-                : Arrays.compareUnsigned(
+                : ArrayComparison.compareUnsigned(
                         keyBytes.computeIfAbsent(one, this::keyBytes), keyBytes.computeIfAbsent(other, this::keyBytes));
     }
 

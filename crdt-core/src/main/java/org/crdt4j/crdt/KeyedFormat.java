@@ -2,7 +2,6 @@
 package org.crdt4j.crdt;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.internal.Collisions;
+import org.crdt4j.platform.ArrayComparison;
 
 /** The formats of plain sets and maps. Keys are written in the order of their bytes. */
 final class KeyedFormat {
@@ -28,7 +28,7 @@ final class KeyedFormat {
         Collisions.check(keys);
         List<Encoded<K>> encoded = new ArrayList<>(keys.size());
         keys.forEach(key -> encoded.add(new Encoded<>(key, out.keyBytes(key))));
-        encoded.sort((one, other) -> Arrays.compareUnsigned(one.bytes, other.bytes));
+        encoded.sort((one, other) -> ArrayComparison.compareUnsigned(one.bytes, other.bytes));
         return encoded.stream().map(Encoded::key).toList();
     }
 

@@ -16,6 +16,7 @@ import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.sequence.MovableList;
@@ -166,7 +167,7 @@ record FieldForm(
             case REGISTER -> edits.add(register(place, after));
             case MULTI_VALUE -> edits.add(multiValue(place, (Set<?>) after));
             case COUNTER -> {
-                long amount = big(after).subtract(big(before)).longValueExact();
+                long amount = Exact.toLong(big(after).subtract(big(before)));
                 edits.add(() -> place.increment(amount));
             }
             case SET -> set(place, before == null ? Set.of() : (Set<?>) before, (Set<?>) after, edits);

@@ -19,6 +19,7 @@ import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.map.KeyStore;
+import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.sequence.MovableList;
@@ -217,7 +218,7 @@ public final class Place {
      * @throws ArithmeticException if the count does not fit; then use {@link #bigCount}
      */
     public long count() {
-        return bigCount().longValueExact();
+        return Exact.toLong(bigCount());
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,15 +196,15 @@ record ValueForm(
     Object exact(Number number) {
         BigInteger exact = number instanceof BigInteger big ? big : BigInteger.valueOf(number.longValue());
         if (type == Byte.class) {
-            return exact.byteValueExact();
+            return Exact.toByte(exact);
         }
         if (type == Short.class) {
-            return exact.shortValueExact();
+            return Exact.toShort(exact);
         }
         if (type == Integer.class) {
-            return exact.intValueExact();
+            return Exact.toInt(exact);
         }
-        return type == Long.class ? (Object) exact.longValueExact() : exact;
+        return type == Long.class ? (Object) Exact.toLong(exact) : exact;
     }
 
     /* parses the value of an annotation */

@@ -2,6 +2,7 @@
 package org.crdt4j.internal;
 
 import java.util.Arrays;
+import org.crdt4j.platform.ArrayComparison;
 
 /**
  * Sets of positive numbers as sorted, disjoint, non-adjacent closed intervals: {@code {low, high, low, high, ...}}. The arrays are treated
@@ -61,7 +62,9 @@ public final class Intervals {
                 merged[size++] = high;
             }
         }
-        return size == set.length && Arrays.equals(merged, 0, size, set, 0, size) ? set : Arrays.copyOf(merged, size);
+        return size == set.length && ArrayComparison.equals(merged, 0, size, set, 0, size)
+                ? set
+                : Arrays.copyOf(merged, size);
     }
 
     /** Returns the numbers of the set that are not in the other one. */

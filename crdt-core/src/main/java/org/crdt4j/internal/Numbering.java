@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.crdt4j.platform.ArrayComparison;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +139,7 @@ public final class Numbering<T> {
     /** Returns whether each number that both have stands for the same item. */
     public boolean agrees(Numbering<T> other) {
         int common = Math.min(size, other.size);
-        return Arrays.equals(items, 0, common, other.items, 0, common);
+        return ArrayComparison.startEqually(items, other.items, common);
     }
 
     /** Removes all items. */

@@ -12,6 +12,7 @@ import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.op.OpPnCounter.Add;
+import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
 /** Base class of the operation-based counters: the total of each replica's operations, and the sum of these totals. */
@@ -31,7 +32,7 @@ public abstract sealed class OpCounter implements OpCrdt<OpPnCounter.Add, Sums, 
      */
     @Override
     public Long value() {
-        return bigValue().longValueExact();
+        return Exact.toLong(bigValue());
     }
 
     /**

@@ -18,6 +18,7 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.LayeredMap;
 import org.crdt4j.internal.Sets;
+import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +90,7 @@ public final class OpCounterMap<K>
      * @throws ArithmeticException if the count does not fit; then use {@link #bigValue}
      */
     public long get(Object key) {
-        return bigValue(key).longValueExact();
+        return Exact.toLong(bigValue(key));
     }
 
     /**

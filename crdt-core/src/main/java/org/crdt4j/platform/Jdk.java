@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.platform;
 
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
@@ -47,5 +50,21 @@ final class Jdk {
     static void runAfter(long nanos, Runnable task) {
         CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
                 .execute(task);
+    }
+
+    static int mismatch(byte[] one, int from, int to, byte[] other, int otherFrom, int otherTo) {
+        return Arrays.mismatch(one, from, to, other, otherFrom, otherTo);
+    }
+
+    static int mismatch(int[] one, int from, int to, int[] other, int otherFrom, int otherTo) {
+        return Arrays.mismatch(one, from, to, other, otherFrom, otherTo);
+    }
+
+    static int mismatch(long[] one, int from, int to, long[] other, int otherFrom, int otherTo) {
+        return Arrays.mismatch(one, from, to, other, otherFrom, otherTo);
+    }
+
+    static <T> Stream<T> takeWhile(Stream<T> elements, Predicate<? super T> test) {
+        return elements.takeWhile(test);
     }
 }

@@ -18,6 +18,7 @@ import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.platform.Exact;
 import org.crdt4j.replica.initial.IdentityChange;
 import org.crdt4j.replica.initial.InitialEvents;
 import org.crdt4j.replica.initial.InitialIds;
@@ -138,7 +139,7 @@ public final class Adoption {
             if (entry.isReadable() && entry.crdt() instanceof BoundedCounter live) {
                 BoundedCounter own = new BoundedCounter(InitialEvents.context(writer, 0));
                 own.join(live.state());
-                Rights transfer = own.transfer(own.ownRights().longValueExact(), InitialIds.SHARED);
+                Rights transfer = own.transfer(Exact.toLong(own.ownRights()), InitialIds.SHARED);
                 if (!transfer.isBottom()) {
                     append(writer, entry.name(), BoundedCounter.type(), transfer);
                 }

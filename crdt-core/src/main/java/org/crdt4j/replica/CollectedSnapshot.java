@@ -22,7 +22,7 @@ final class CollectedSnapshot implements SnapshotWriter {
             throw new LimitExceededException("a snapshot of more than " + MAX_BYTES
                     + " bytes, which this storage takes only whole: let it take parts (Storage.beginSnapshot)");
         }
-        parts.writeBytes(part);
+        parts.write(part, 0, part.length);
     }
 
     @Override

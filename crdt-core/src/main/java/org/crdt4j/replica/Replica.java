@@ -31,6 +31,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.platform.Streams;
 import org.crdt4j.replica.compaction.Automation;
 import org.crdt4j.replica.compaction.Compactor;
 import org.crdt4j.replica.compaction.ForgetAfter;
@@ -370,11 +371,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Stream<String> names(String prefix) {
         int page = 500;
-        return Stream.iterate(
-                        names(prefix, "", page),
-                        names -> !names.isEmpty(),
-                        names -> names.size() < page ? List.of() : names(prefix, names.get(page - 1), page))
-                .flatMap(List::stream);
+        Stream<List<String>> pages = Stream.iterate(
+                names(prefix, "", page),
+                names -> names.size() < page ? List.of() : names(prefix, names.get(page - 1), page));
+        return Streams.takeWhile(pages, names -> !names.isEmpty()).flatMap(List::stream);
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.crdt4j.platform.ArrayComparison;
 
 /**
  * Computes the difference between two sequences.
@@ -212,6 +213,7 @@ final class Differences {
     }
 
     private boolean canMoveLeft(Hunk hunk, int by) {
-        return hunk.isOneSided() && Arrays.equals(one, hunk.to - by, hunk.to, other, hunk.otherTo - by, hunk.otherTo);
+        return hunk.isOneSided()
+                && ArrayComparison.equals(one, hunk.to - by, hunk.to, other, hunk.otherTo - by, hunk.otherTo);
     }
 }

@@ -56,9 +56,8 @@ final class Items<E> {
         return snapshot.<Items<E>>derived(Items.class, Items::sorted, (known, other) -> {
             AtomicReference<Items<E>> items = new AtomicReference<>(known);
             other.forEachDifference(
-                    snapshot,
-                    (key, before, after) -> items.setPlain(items.getPlain().with(key, before, after)));
-            return items.getPlain();
+                    snapshot, (key, before, after) -> items.lazySet(items.get().with(key, before, after)));
+            return items.get();
         });
     }
 

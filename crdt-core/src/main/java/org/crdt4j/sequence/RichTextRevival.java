@@ -109,7 +109,7 @@ final class RichTextRevival {
         }
         Dot end = characters.firstSurvivor(
                 mark.includesEnd()
-                        ? IntStream.iterate(to - 1, at -> at >= from, at -> at - 1)
+                        ? IntStream.range(from, to).map(at -> from + (to - 1 - at))
                         : IntStream.range(to, order.length()));
         return new Mark(mark.name(), mark.value(), first, end, mark.includesEnd());
     }

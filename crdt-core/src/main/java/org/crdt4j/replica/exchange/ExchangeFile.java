@@ -27,6 +27,7 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.platform.ArrayComparison;
 import org.crdt4j.platform.Crc32c;
 import org.crdt4j.platform.InputStreams;
 import org.crdt4j.replica.Reaction;
@@ -193,6 +194,8 @@ public final class ExchangeFile {
 
     private static boolean isNewer(byte[] header) {
         int last = HEADER.length - 1;
-        return header.length == HEADER.length && Arrays.equals(header, 0, last, HEADER, 0, last) && header[last] > 1;
+        return header.length == HEADER.length
+                && ArrayComparison.equals(header, 0, last, HEADER, 0, last)
+                && header[last] > 1;
     }
 }

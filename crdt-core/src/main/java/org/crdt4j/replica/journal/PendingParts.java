@@ -40,7 +40,7 @@ final class PendingParts {
             flush();
             arrays.add(bytes);
         } else {
-            small.writeBytes(bytes);
+            small.write(bytes, 0, bytes.length);
         }
     }
 

@@ -15,6 +15,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.platform.Streams;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.store.EventsBeyond;
@@ -190,8 +191,9 @@ public final class Listeners {
         String name = interest.name();
         Stream<ObjectEntry<?, ?, ?>> entries = interest.type() != null
                 ? entriesOf(interest)
-                : objects.withPacked(name, "")
-                        .takeWhile(entry -> entry.name().startsWith(name))
+                : Streams.takeWhile(
+                                objects.withPacked(name, ""),
+                                entry -> entry.name().startsWith(name))
                         .filter(entry -> !ObjectNames.isInternal(entry.name()));
         return entries.filter(ObjectEntry::isReadable)
                 .<ObjectImage<?, ?, ?>>map(backlog::imageOf)

@@ -3,7 +3,6 @@ package org.crdt4j.replica.message;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,6 +21,7 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.OnDemand;
+import org.crdt4j.platform.ArrayComparison;
 import org.jspecify.annotations.Nullable;
 
 /** Records which objects were changed together, so that an answer sends them in one message. Not thread-safe. */
@@ -96,7 +96,7 @@ public final class AtomicEvents {
                 : one.origin.compareTo(other.origin);
         return order != 0 || one == other
                 ? order
-                : Arrays.compare(one.names.toArray(String[]::new), other.names.toArray(String[]::new));
+                : ArrayComparison.compare(one.names.toArray(String[]::new), other.names.toArray(String[]::new));
     }
 
     public boolean isEmpty() {

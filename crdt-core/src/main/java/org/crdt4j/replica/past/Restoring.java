@@ -25,6 +25,7 @@ import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.map.MultiMap;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.sequence.EarlierVersions;
@@ -129,7 +130,7 @@ public final class Restoring {
     }
 
     private static long distance(BigInteger from, BigInteger to) {
-        return to.subtract(from).longValueExact();
+        return Exact.toLong(to.subtract(from));
     }
 
     private static void choose(boolean isFirst, Runnable first, Runnable second) {

@@ -102,7 +102,7 @@ public final class ClockCorrection implements Upkeep {
                             + " that time got the present time; nothing is lost. If the clock was right before, set it"
                             + " right again",
                     name,
-                    ahead.toSeconds(),
+                    ahead.getSeconds(),
                     writes);
         }
     }

@@ -22,6 +22,7 @@ import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.internal.OnDemand;
+import org.crdt4j.platform.Exact;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -184,7 +185,7 @@ public final class RightsRequests implements Upkeep {
         for (ReplicaId giver : givers) {
             BigInteger part = lacking.min(rights.get(giver));
             if (part.signum() > 0 && !silent.contains(giver)) {
-                requests.add(new Request(giver, identity.id(), part.longValueExact(), until, counter));
+                requests.add(new Request(giver, identity.id(), Exact.toLong(part), until, counter));
                 lacking = lacking.subtract(part);
             }
         }
@@ -257,8 +258,7 @@ public final class RightsRequests implements Upkeep {
             return;
         }
         counter(request.counter)
-                .ifPresent(
-                        entry -> updates.update(entry, crdt -> crdt.transfer(given.longValueExact(), request.taker)));
+                .ifPresent(entry -> updates.update(entry, crdt -> crdt.transfer(Exact.toLong(given), request.taker)));
         update(set -> set.remove(request.toText()));
     }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.internal.OnDemand;
+import org.crdt4j.platform.Streams;
 
 /** Tracks which objects are empty or deleted, and since when. */
 final class EmptyObjects {
@@ -61,8 +62,7 @@ final class EmptyObjects {
         if (found != null) {
             found.forEach(entry -> put(entry, nowMillis));
         }
-        return byTime.entrySet().stream()
-                .takeWhile(empty -> nowMillis - empty.getKey() >= millis)
+        return Streams.takeWhile(byTime.entrySet().stream(), empty -> nowMillis - empty.getKey() >= millis)
                 .flatMap(empty -> empty.getValue().stream())
                 .toList();
     }

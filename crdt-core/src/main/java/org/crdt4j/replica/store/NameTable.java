@@ -49,7 +49,7 @@ final class NameTable {
                 int slot = slot(name.hashCode(), probe);
                 Object found = slots.get(slot);
                 if (found == null || isNamed(found, name)) {
-                    slots.setRelease(slot, entry == null ? REMOVED : entry);
+                    slots.lazySet(slot, entry == null ? REMOVED : entry);
                     used += found == null ? 1 : 0;
                     return (ObjectEntry<?, ?, ?>) found;
                 }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -28,15 +27,8 @@ public abstract class ObjectLock {
 
     private static final ReentrantLock WAITING = new ReentrantLock();
     private static final Condition LEFT = WAITING.newCondition();
-    private static final VarHandle STATE;
-
-    static {
-        try {
-            STATE = MethodHandles.lookup().findVarHandle(ObjectLock.class, "state", int.class);
-        } catch (ReflectiveOperationException impossible) {
-            throw new ExceptionInInitializerError(impossible);
-        }
-    }
+    private static final AtomicIntegerFieldUpdater<ObjectLock> STATE =
+            AtomicIntegerFieldUpdater.newUpdater(ObjectLock.class, "state");
 
     private volatile int state;
 
@@ -79,7 +71,7 @@ public abstract class ObjectLock {
 
     /** Releases the lock. */
     final void leave() {
-        if (((int) STATE.getAndSet(this, FREE) & AWAITED) != 0) {
+        if ((STATE.getAndSet(this, FREE) & AWAITED) != 0) {
             WAITING.lock();
             try {
                 LEFT.signalAll();

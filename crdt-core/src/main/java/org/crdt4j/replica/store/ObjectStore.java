@@ -29,6 +29,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.platform.Streams;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -303,8 +304,9 @@ public final class ObjectStore {
     /** Like the other form, from a name on. */
     public Stream<ObjectEntry<?, ?, ?>> startingWith(String prefix, String from) {
         fingerprints.recount();
-        return between(from.compareTo(prefix) > 0 ? from : prefix, "").stream()
-                .takeWhile(entry -> entry.name().startsWith(prefix))
+        return Streams.takeWhile(
+                        between(from.compareTo(prefix) > 0 ? from : prefix, "").stream(),
+                        entry -> entry.name().startsWith(prefix))
                 .filter(entry -> !entry.isInternal);
     }
 

@@ -50,7 +50,9 @@ public final class Confirmations {
         if (number <= confirmed) {
             return CompletableFuture.completedFuture(null);
         } else if (failure != null) {
-            return CompletableFuture.failedFuture(failure);
+            CompletableFuture<Void> failed = new CompletableFuture<>();
+            failed.completeExceptionally(failure);
+            return failed;
         }
         if (waiting.isEmpty()) {
             waiting = new ArrayList<>(2);

@@ -190,10 +190,11 @@ public final class Client {
     /** Runs a step in the client's queue, and waits for its result. */
     <R> R call(String action, Supplier<R> step) {
         spaces.checkMayWait(action);
-        CompletableFuture<R> result = new CompletableFuture<>();
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        CompletableFuture<R> result = turn.thenApply(unused -> step.get());
         post(
-                () -> result.completeAsync(step, Runnable::run),
-                () -> result.completeExceptionally(
+                () -> turn.complete(true),
+                () -> turn.completeExceptionally(
                         new IllegalStateException(Reasons.CLOSED.message() + ": open them again")));
         try {
             return result.join();

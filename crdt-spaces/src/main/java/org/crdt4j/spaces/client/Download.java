@@ -67,7 +67,7 @@ final class Download {
         }
         size += data.length;
         if (blocks == null) {
-            plain.writeBytes(data);
+            plain.write(data, 0, data.length);
         } else {
             blocks.take(data);
         }

@@ -46,7 +46,7 @@ final class Bytes {
 
         Out data(byte[] data) {
             count(data.length);
-            plain.writeBytes(data);
+            plain.write(data, 0, data.length);
             return this;
         }
 

@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.platform.ArrayComparison;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ public final class Output {
 
     /** Writes bytes without their length. */
     public Output raw(byte[] data) {
-        bytes.writeBytes(data);
+        bytes.write(data, 0, data.length);
         return this;
     }
 
@@ -82,7 +82,7 @@ public final class Output {
         byte[] before = {};
         for (String each : names) {
             byte[] name = each.getBytes(StandardCharsets.UTF_8);
-            int differs = Arrays.mismatch(before, name);
+            int differs = ArrayComparison.mismatch(before, 0, before.length, name, 0, name.length);
             int shared = differs < 0 ? name.length : differs;
             int rest = name.length - shared;
             boolean isShort = rest > 0 && rest < SHORT_REST;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.platform.Exact;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedBoundedCounter;
 import org.crdt4j.spaces.lease.HeldLease;
@@ -194,7 +195,7 @@ public final class RightsFetcher {
             if (given.signum() <= 0) {
                 return BigInteger.ZERO;
             }
-            counter.transfer(given.longValueExact(), need.taker);
+            counter.transfer(Exact.toLong(given), need.taker);
             Store.Change change = new Store.Change(settings.name(), Entries.pack(events));
             Map<String, byte[]> marks = Takeovers.mark(giver, lastEvent, HeldLease.newLineage());
             lease.append(List.of(new Store.Append(need.space, need.generation, List.of(change), marks)));

@@ -72,7 +72,9 @@ public class MemoryNetwork implements ClientNetwork {
     @Override
     public synchronized CompletableFuture<SocketConnection> connect(String token, SocketSession client) {
         if (isCut) {
-            return CompletableFuture.failedFuture(new IOException("the network is switched off"));
+            CompletableFuture<SocketConnection> failed = new CompletableFuture<>();
+            failed.completeExceptionally(new IOException("the network is switched off"));
+            return failed;
         }
         connections++;
         Line opened = new Line(client);

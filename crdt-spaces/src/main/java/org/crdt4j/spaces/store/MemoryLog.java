@@ -2,11 +2,11 @@
 package org.crdt4j.spaces.store;
 
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.crdt4j.platform.ArrayComparison;
 import org.crdt4j.spaces.store.Store.Append;
 import org.crdt4j.spaces.store.Store.Change;
 import org.crdt4j.spaces.store.Store.Entry;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One generation of a space in a {@link MemoryStore}, whose lock guards it. */
 final class MemoryLog {
-    static final Comparator<String> BY_CODE_POINT = (left, right) ->
-            Arrays.compare(left.codePoints().toArray(), right.codePoints().toArray());
+    static final Comparator<String> BY_CODE_POINT = (left, right) -> ArrayComparison.compare(
+            left.codePoints().toArray(), right.codePoints().toArray());
 
     private record Row(Entry entry, long tag) {}
 

@@ -18,7 +18,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.crdt4j.platform.Clocks;
+import org.crdt4j.platform.Streams;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,8 +106,9 @@ public final class MemoryStore implements Store {
 
     @Override
     public synchronized List<String> list(String prefix, String after, int limit) {
-        return following(logs, prefix, after).entrySet().stream()
-                .takeWhile(each -> each.getKey().startsWith(prefix))
+        return Streams.takeWhile(
+                        following(logs, prefix, after).entrySet().stream(),
+                        each -> each.getKey().startsWith(prefix))
                 .filter(each -> each.getValue().head().position() > 0)
                 .limit(limit)
                 .map(Map.Entry::getKey)
@@ -187,8 +190,9 @@ public final class MemoryStore implements Store {
 
     @Override
     public synchronized List<Mark> marks(String space, String prefix, String after, int limit) {
-        return following(log(space).marks, prefix, after).entrySet().stream()
-                .takeWhile(each -> each.getKey().startsWith(prefix))
+        return Streams.takeWhile(
+                        following(log(space).marks, prefix, after).entrySet().stream(),
+                        each -> each.getKey().startsWith(prefix))
                 .limit(limit)
                 .map(each -> new Mark(space, each.getKey(), each.getValue()))
                 .toList();
@@ -198,12 +202,8 @@ public final class MemoryStore implements Store {
     public synchronized List<Mark> marksNamed(String name, String afterSpace, int limit) {
         Store.checkName(name);
         return following(logs, "", afterSpace).entrySet().stream()
-                .<Mark>mapMulti((each, found) -> {
-                    byte[] value = each.getValue().marks.get(name);
-                    if (value != null) {
-                        found.accept(new Mark(each.getKey(), name, value));
-                    }
-                })
+                .flatMap(each -> Stream.ofNullable(each.getValue().marks.get(name))
+                        .map(value -> new Mark(each.getKey(), name, value)))
                 .limit(limit)
                 .toList();
     }
