@@ -601,6 +601,7 @@
         <module>checks/format</module>
         <module>examples</module>
         <module>examples/inspections</module>
+        <module>checks/portability</module>
         <module>checks/processes</module>
         <module>checks/released</module>
         <module>checks/spring-boot-3</module>
@@ -715,6 +716,7 @@
               <excludeArtifacts>
                 <excludeArtifact>crdt4j-parent</excludeArtifact>
                 <excludeArtifact>crdt4j-format</excludeArtifact>
+                <excludeArtifact>crdt4j-portability</excludeArtifact>
                 <excludeArtifact>crdt4j-examples</excludeArtifact>
                 <excludeArtifact>crdt4j-example-inspections</excludeArtifact>
                 <excludeArtifact>crdt4j-benchmarks</excludeArtifact>
