@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Timeouts and delayed tasks. A JVM runs them on the timer of {@link CompletableFuture}, and Android on one daemon thread of this class. */
 public final class Delays {
@@ -14,7 +13,7 @@ public final class Delays {
     private Delays() {}
 
     /** Completes a future with a value unless it is complete before a timeout, and returns it. */
-    public static <T extends @Nullable Object> CompletableFuture<T> completeOnTimeout(
+    public static <T> CompletableFuture<T> completeOnTimeout(
             CompletableFuture<T> future, T value, Duration timeout) {
         long nanos = TimeUnit.NANOSECONDS.convert(timeout);
         return VirtualMachine.isAndroid()
@@ -50,7 +49,7 @@ public final class Delays {
             return TIMER.schedule(task, nanos, TimeUnit.NANOSECONDS);
         }
 
-        static <T extends @Nullable Object> CompletableFuture<T> completeOnTimeout(
+        static <T> CompletableFuture<T> completeOnTimeout(
                 CompletableFuture<T> future, T value, long nanos) {
             Future<?> timeout = runAfter(nanos, () -> future.complete(value));
             var unused = future.whenComplete((result, failure) -> timeout.cancel(false));

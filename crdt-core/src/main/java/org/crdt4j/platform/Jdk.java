@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
-import org.jspecify.annotations.Nullable;
 
 /** The calls that only a JVM can make. Android never loads this class. */
 final class Jdk {
@@ -42,7 +41,7 @@ final class Jdk {
         return new CRC32C();
     }
 
-    static <T extends @Nullable Object> CompletableFuture<T> completeOnTimeout(
+    static <T> CompletableFuture<T> completeOnTimeout(
             CompletableFuture<T> future, T value, long nanos) {
         return future.completeOnTimeout(value, nanos, TimeUnit.NANOSECONDS);
     }

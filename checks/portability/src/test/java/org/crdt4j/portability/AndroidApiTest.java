@@ -125,7 +125,7 @@ final class AndroidApiTest {
             return type.isHidden();
         }
 
-        Object inheritedCall(Future future) {
+        CompletableFuture<String> inheritedCall(Future future) {
             return future.completeAsync(() -> "");
         }
 

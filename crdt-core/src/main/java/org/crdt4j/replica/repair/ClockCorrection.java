@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.repair;
 
+import java.util.concurrent.TimeUnit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +103,7 @@ public final class ClockCorrection implements Upkeep {
                             + " that time got the present time; nothing is lost. If the clock was right before, set it"
                             + " right again",
                     name,
-                    ahead.getSeconds(),
+                    TimeUnit.SECONDS.convert(ahead),
                     writes);
         }
     }

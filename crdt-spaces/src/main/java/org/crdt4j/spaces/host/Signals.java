@@ -12,7 +12,6 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.jspecify.annotations.Nullable;
 
 /** Sends signals in order without waiting for the store, and passes on those that arrive. The first byte is the kind. Thread-safe. */
 public final class Signals {
@@ -53,8 +52,8 @@ public final class Signals {
     /** Waits briefly for the queued signals, so that other processes learn that the users of this one have left. */
     public void flush() {
         if (!queue.isIdle()) {
-            Delays.<@Nullable Void>completeOnTimeout(
-                            queue.submit(() -> {}, false), null, Duration.ofSeconds(FLUSH_SECONDS))
+            Delays.completeOnTimeout(
+                            queue.submit(() -> {}, false).thenApply(sent -> true), false, Duration.ofSeconds(FLUSH_SECONDS))
                     .join();
         }
     }
