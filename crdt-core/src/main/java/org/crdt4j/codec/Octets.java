@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import java.nio.ByteOrder;
 import java.nio.ByteBuffer;
 
 /** Searches byte arrays, eight bytes at a time. */
@@ -21,12 +22,18 @@ final class Octets {
         ByteBuffer.wrap(bytes).putLong(at, number);
     }
 
+    /* The compiler removes the buffer. A search needs no particular order of the bytes. */
+    private static ByteBuffer longsOf(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
+    }
+
     /** Returns whether all bytes from one position (inclusive) to another (exclusive) are ASCII. */
     static boolean areAscii(byte[] bytes, int from, int to) {
+        ByteBuffer longs = longsOf(bytes);
         long seen = 0;
         int at = from;
         for (; at <= to - Long.BYTES; at += Long.BYTES) {
-            seen |= bigEndian(bytes, at);
+            seen |= longs.getLong(at);
         }
         for (; at < to; at++) {
             seen |= bytes[at];
@@ -36,10 +43,11 @@ final class Octets {
 
     /** Returns whether an array contains a given byte. */
     static boolean contain(byte[] bytes, int octet) {
+        ByteBuffer longs = longsOf(bytes);
         long wanted = ONES * octet;
         int at = 0;
         for (; at <= bytes.length - Long.BYTES; at += Long.BYTES) {
-            long difference = bigEndian(bytes, at) ^ wanted;
+            long difference = longs.getLong(at) ^ wanted;
             if ((difference - ONES & ~difference & TOPS) != 0) {
                 return true;
             }

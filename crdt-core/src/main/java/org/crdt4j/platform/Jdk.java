@@ -20,13 +20,18 @@ final class Jdk {
     }
 
     static <T> Function<Class<?>, T> classValue(Function<Class<?>, T> compute) {
-        ClassValue<T> values = new ClassValue<>() {
+        final class Values extends ClassValue<T> implements Function<Class<?>, T> {
             @Override
             protected T computeValue(Class<?> type) {
                 return compute.apply(type);
             }
-        };
-        return values::get;
+
+            @Override
+            public T apply(Class<?> type) {
+                return get(type);
+            }
+        }
+        return new Values();
     }
 
     static boolean isHidden(Class<?> type) {
