@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Shrinking;
 import org.jspecify.annotations.Nullable;
 
 /** Enums are stored by name, so that constants can be added and reordered. */
@@ -21,7 +22,7 @@ record EnumClass(
         Map<String, Enum<?>> constants = new HashMap<>(history.renamed());
         Map<Enum<?>, String> renamed = new HashMap<>();
         history.renamed().forEach((name, constant) -> renamed.put(constant, name));
-        for (Object each : type.getEnumConstants()) {
+        for (Object each : Shrinking.constantsOf(type)) {
             Enum<?> constant = (Enum<?>) each;
             if (history.removed().containsKey(constant.name())) {
                 throw new IllegalArgumentException(constant + " was removed from " + type.getName() + ", and is there");

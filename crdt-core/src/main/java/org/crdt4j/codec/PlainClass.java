@@ -7,15 +7,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.crdt4j.codec.kryo.PlainObjects;
+import org.crdt4j.internal.Shrinking;
+import org.crdt4j.platform.VirtualMachine;
 import org.jspecify.annotations.Nullable;
 
 /** A plain class, stored field by field with Kryo; {@code firstNames} are the fields in that order, as they were first named. */
 record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firstNames) implements KnownClass {
 
     static PlainClass of(Class<?> type, int id, @Nullable ClassHistory history) {
+        if (VirtualMachine.isAndroid()) {
+            Shrinking.checkRules(type);
+        }
         if (history == null) {
             PlainObjects objects = PlainObjects.of(type, name -> name);
+            if (VirtualMachine.isAndroid()) {
+                throw withoutNames(type, id, objects.fieldNames());
+            }
             return new PlainClass(id, type, objects, objects.fieldNames());
         }
         Map<String, String> firstNames = new HashMap<>();
@@ -28,8 +37,9 @@ record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firs
         }
         PlainObjects objects = PlainObjects.of(type, name -> firstNames.getOrDefault(name, name));
         if (!firstNames.keySet().equals(Set.copyOf(objects.fieldNames()))) {
-            throw new IllegalArgumentException(type.getName() + " has the fields " + objects.fieldNames()
-                    + ", but its history leads to " + history + ": add what was renamed to the end of the history");
+            throw new IllegalArgumentException(
+                    type.getName() + " has the fields " + objects.fieldNames() + ", but its history leads to " + history
+                            + ": add what was renamed to the end of the history. " + Shrinking.REMEDY);
         }
         return new PlainClass(
                 id,
@@ -66,6 +76,16 @@ record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firs
         /* a property in the body was stored, and would be lost when the value is written again */
         boolean hasOnlyComponents = firstNames.keySet().equals(Set.copyOf(objects.fieldNames()));
         return hasOnlyComponents ? new PlainClass(id, dataClass, objects, objects.fieldNames()) : null;
+    }
+
+    /* A plain class does not show whether R8 has renamed or removed fields, so only their names in the source can prove that it has not. A
+     * debug build is refused too, since it is the one that developers try. */
+    private static IllegalArgumentException withoutNames(Class<?> type, int id, List<String> fields) {
+        return new IllegalArgumentException("on Android, the plain class " + type.getName()
+                + " needs the names of its fields as they are in the source, because R8 may rename or remove them: register("
+                + type.getSimpleName() + ".class, " + id + ", ClassHistory.start("
+                + fields.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", "))
+                + ")). Or make it a record. " + Shrinking.REMEDY);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.internal.Shrinking;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,7 @@ final class ConstantNames {
 
     ConstantNames(Class<?> type, DeclaredChanges.Constants changes) {
         changes.renamed().forEach(this::add);
-        for (Object constant : type.getEnumConstants()) {
+        for (Object constant : Shrinking.constantsOf(type)) {
             add(((Enum<?>) constant).name(), constant);
         }
         new TreeMap<>(changes.removed()).forEach(this::add);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import org.crdt4j.platform.Reflection;
 import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
@@ -26,6 +25,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.platform.Reflection;
 import org.jspecify.annotations.Nullable;
 
 /**

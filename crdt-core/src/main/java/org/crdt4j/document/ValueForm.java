@@ -19,6 +19,7 @@ import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Shrinking;
 import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
@@ -218,7 +219,7 @@ record ValueForm(
 
     private Object valueOf(String text) {
         if (type.isEnum()) {
-            return Arrays.<Object>stream(type.getEnumConstants())
+            return Arrays.<Object>stream(Shrinking.constantsOf(type))
                     .filter(constant -> ((Enum<?>) constant).name().equals(text))
                     .findAny()
                     .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no constant " + text));

@@ -4,7 +4,6 @@ package org.crdt4j.internal;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.MalformedParametersException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
@@ -119,7 +118,7 @@ final class JavaRecords {
                 Field field = parameter.isNamePresent() ? fields.get(parameter.getName()) : null;
                 names.add(field != null && field.getType() == parameter.getType() ? field.getName() : "");
             }
-        } catch (MalformedParametersException changed) {
+        } catch (RuntimeException changed) { // a MalformedParametersException, which Android lacks at API 26
             names.add("");
         }
         return names;

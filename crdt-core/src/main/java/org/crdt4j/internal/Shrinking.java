@@ -7,9 +7,10 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 
 /** Refuses classes from which a shrinker such as R8 has removed what determines their stored form. */
-final class Shrinking {
+public final class Shrinking {
 
-    static final String REMEDY =
+    /** What to do about a refusal. */
+    public static final String REMEDY =
             "If R8 or ProGuard has processed the class, keep it with all members: -keep class NAME { *; }";
 
     private Shrinking() {}
@@ -29,11 +30,25 @@ final class Shrinking {
     }
 
     /** Refuses a class if the application was shrunk without the rules in this jar. */
-    static void checkRules(Class<?> type) {
+    public static void checkRules(Class<?> type) {
         if (!Probe.class.isAnnotationPresent(Kept.class)) {
             throw new IllegalArgumentException("cannot use " + type.getName()
                     + ": the application was shrunk without the rules in META-INF/proguard of crdt-core");
         }
+    }
+
+    /** Returns the constants of an enum, and refuses one that has lost the method that lists them. */
+    public static Object[] constantsOf(Class<?> type) {
+        Object[] constants;
+        try {
+            constants = type.getEnumConstants();
+        } catch (RuntimeException | AssertionError onAndroid) {
+            constants = null;
+        }
+        if (constants == null) {
+            throw refusal(type, "its method values() is missing");
+        }
+        return constants;
     }
 
     /** Returns the type of a field, and refuses one without its type arguments, whose elements would be read as other classes. */

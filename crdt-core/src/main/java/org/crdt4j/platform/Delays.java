@@ -13,8 +13,7 @@ public final class Delays {
     private Delays() {}
 
     /** Completes a future with a value unless it is complete before a timeout, and returns it. */
-    public static <T> CompletableFuture<T> completeOnTimeout(
-            CompletableFuture<T> future, T value, Duration timeout) {
+    public static <T> CompletableFuture<T> completeOnTimeout(CompletableFuture<T> future, T value, Duration timeout) {
         long nanos = TimeUnit.NANOSECONDS.convert(timeout);
         return VirtualMachine.isAndroid()
                 ? OwnTimer.completeOnTimeout(future, value, nanos)
@@ -49,8 +48,7 @@ public final class Delays {
             return TIMER.schedule(task, nanos, TimeUnit.NANOSECONDS);
         }
 
-        static <T> CompletableFuture<T> completeOnTimeout(
-                CompletableFuture<T> future, T value, long nanos) {
+        static <T> CompletableFuture<T> completeOnTimeout(CompletableFuture<T> future, T value, long nanos) {
             Future<?> timeout = runAfter(nanos, () -> future.complete(value));
             var unused = future.whenComplete((result, failure) -> timeout.cancel(false));
             return future;

@@ -46,8 +46,7 @@ final class Jdk {
         return new CRC32C();
     }
 
-    static <T> CompletableFuture<T> completeOnTimeout(
-            CompletableFuture<T> future, T value, long nanos) {
+    static <T> CompletableFuture<T> completeOnTimeout(CompletableFuture<T> future, T value, long nanos) {
         return future.completeOnTimeout(value, nanos, TimeUnit.NANOSECONDS);
     }
 

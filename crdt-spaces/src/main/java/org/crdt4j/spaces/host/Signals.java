@@ -53,7 +53,9 @@ public final class Signals {
     public void flush() {
         if (!queue.isIdle()) {
             Delays.completeOnTimeout(
-                            queue.submit(() -> {}, false).thenApply(sent -> true), false, Duration.ofSeconds(FLUSH_SECONDS))
+                            queue.submit(() -> {}, false).thenApply(sent -> true),
+                            false,
+                            Duration.ofSeconds(FLUSH_SECONDS))
                     .join();
         }
     }

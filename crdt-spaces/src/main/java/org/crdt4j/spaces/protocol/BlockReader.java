@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.protocol;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,8 +41,8 @@ public final class BlockReader {
         hasBegun = true;
         unread = ByteBuffer.allocate(unread.remaining() + data.length - from)
                 .put(unread)
-                .put(data, from, data.length - from)
-                .flip();
+                .put(data, from, data.length - from);
+        ((Buffer) unread).flip(); // Android has this method only with the result type Buffer
         while (unread.remaining() >= Character.BYTES && unread.remaining() >= sizeOfNext()) {
             char length = unread.getChar();
             if (length == BlockWriter.HELD) {
@@ -96,7 +97,7 @@ public final class BlockReader {
             }
             int count = (int) Math.min(block.remaining(), length - bytes.size());
             bytes.write(block.array(), block.arrayOffset() + block.position(), count);
-            if (!block.position(block.position() + count).hasRemaining()) {
+            if (!((Buffer) block).position(block.position() + count).hasRemaining()) {
                 blocks.remove();
             }
         }

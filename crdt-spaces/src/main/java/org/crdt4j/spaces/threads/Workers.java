@@ -11,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.platform.VirtualMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,7 +115,7 @@ public final class Workers implements Executor {
     private void startThreadIf(boolean isNeeded) {
         try {
             if (isNeeded) {
-                new Worker().start();
+                newWorker().start();
             }
         } catch (OutOfMemoryError noThread) {
             lock.lock();
@@ -158,6 +159,13 @@ public final class Workers implements Executor {
         }
     }
 
+    private Worker newWorker() {
+        Worker worker = VirtualMachine.isAndroid() ? new Worker() : new Worker(/* inheritsThreadLocals= */ false);
+        worker.setDaemon(true);
+        worker.setContextClassLoader(loader);
+        return worker;
+    }
+
     private final class Worker extends Thread {
 
         final Condition called = lock.newCondition();
@@ -169,9 +177,11 @@ public final class Workers implements Executor {
         boolean counts;
 
         Worker() {
-            super(null, null, name, 0, false);
-            setDaemon(true);
-            setContextClassLoader(loader);
+            super(name);
+        }
+
+        Worker(boolean inheritsThreadLocals) {
+            super(null, null, name, 0, inheritsThreadLocals);
         }
 
         @Override
