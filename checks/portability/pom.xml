@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>org.crdt4j</groupId>
-      <artifactId>crdt-spaces</artifactId>
+      <artifactId>crdt-android</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- It reads the list of Android's classes. -->

@@ -355,7 +355,8 @@ public final class Codec {
          * <p>A Kotlin data class is stored as the same record is, unless it has a constructor without parameters, as it does if all its
          * parameters have defaults. Such a class is a plain class here; {@code register<T>(id)} of crdt-kotlin stores it as a record.
          *
-         * @param type an enum, a record, a Kotlin data class, or a class with a constructor without parameters
+         * @param type an enum, a record, a Kotlin data class, or a class with a constructor without parameters. On Android such a plain
+         *     class needs a {@link ClassHistory} with the names of its fields, which shows that R8 has kept them
          * @param id its number, at least {@link #FIRST_ID}; the same at every replica, and never reused for another class
          * @throws IllegalArgumentException if the class cannot be used, or if the class or the number is already registered
          */

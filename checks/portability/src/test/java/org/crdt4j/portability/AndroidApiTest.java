@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.crdt4j.android.OkHttpNetwork;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 final class AndroidApiTest {
 
     /** One class of each jar. */
-    private static final List<Class<?>> JARS = List.of(Replica.class, Spaces.class);
+    private static final List<Class<?>> JARS = List.of(Replica.class, Spaces.class, OkHttpNetwork.class);
 
     private static final List<String> ADAPTERS = Lines.of("adapters.txt");
     private static final List<Finding> FINDINGS = new ArrayList<>();

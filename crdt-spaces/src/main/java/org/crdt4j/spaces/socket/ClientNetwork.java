@@ -23,7 +23,7 @@ public interface ClientNetwork {
     static ClientNetwork webSocket(URI server) {
         if (VirtualMachine.isAndroid()) {
             throw new UnsupportedOperationException(
-                    "Android has no java.net.http: call server(network, tokens) with the network of crdt-android");
+                    "Android has no java.net.http: call server(network, tokens) with an OkHttpNetwork of crdt-android");
         }
         return new JdkNetwork(server, null);
     }
