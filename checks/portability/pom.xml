@@ -23,6 +23,12 @@
       <groupId>org.crdt4j</groupId>
       <artifactId>crdt-android</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.squareup.okhttp3</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- It reads the list of Android's classes. -->
     <dependency>
