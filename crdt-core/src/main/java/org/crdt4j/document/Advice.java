@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
-import org.jspecify.annotations.Nullable;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.platform.PerClass;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the developer what is wrong with the declaration of a component: by an exception if it cannot be used, and once in the log if it

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import org.crdt4j.platform.Logger.Level;
 import java.util.List;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;

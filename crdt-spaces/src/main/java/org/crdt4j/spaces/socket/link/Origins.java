@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket.link;
 
-import org.crdt4j.platform.Logger.Level;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Collection;
@@ -9,6 +8,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.socket.Handshake;
 import org.jspecify.annotations.Nullable;
 
