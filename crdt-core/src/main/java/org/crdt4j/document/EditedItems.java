@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.List;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
@@ -48,12 +47,14 @@ public final class EditedItems {
                     || ((DotMap<?, ?>) item.child().content()).containsKey(StoredItems.ADDED)) {
                 continue;
             }
-            list.at(name, StoredItems.ADDED.name()).<String>value().ifPresent(id -> {
-                for (String field : List.of(StoredItems.ADDED.name(), id)) {
-                    list.at(name, field).value().ifPresent(outline.at(name, field)::assign);
-                }
-                outline.at(StoredItems.ORDER.name()).updateMovableList(order -> new KeyOrder(order).putLast(name));
-            });
+            list.at(name, StoredItems.ADDED.name()).<String>values().stream()
+                    .findAny()
+                    .ifPresent(id -> {
+                        outline.at(name, StoredItems.ADDED.name()).assignMultiValue(id);
+                        list.at(name, id).value().ifPresent(outline.at(name, id)::assign);
+                        outline.at(StoredItems.ORDER.name())
+                                .updateMovableList(order -> new KeyOrder(order).putLast(name));
+                    });
         }
         return outline.state().store();
     }
