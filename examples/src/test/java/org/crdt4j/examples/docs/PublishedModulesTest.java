@@ -50,7 +50,8 @@ final class PublishedModulesTest {
     void pages_nameTheVersionOfThePom() throws IOException {
         String version = all("<artifactId>crdt4j-parent</artifactId>\\s*<version>([^<]+)<", pom(""))
                 .get(0);
-        for (String page : List.of("README.md", "docs/tutorial.md", "docs/integrations/spring-boot.md")) {
+        for (String page : List.of(
+                "README.md", "docs/tutorial.md", "docs/tutorial-offline.md", "docs/integrations/spring-boot.md")) {
             String text = Files.readString(REPOSITORY.resolve(page));
             Set<String> named = new TreeSet<>(all("<artifactId>crdt[^<]+</artifactId>\\s*<version>([^<]+)<", text));
             named.addAll(all("org\\.crdt4j:crdt-[a-z]+:([^\"]+)\"", text));

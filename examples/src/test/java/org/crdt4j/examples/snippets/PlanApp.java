@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets;
+
+// snippet: plan-app
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.document.MergeById;
+import org.crdt4j.replica.ReplicatedDocument;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+
+public class PlanApp {
+    record Task(UUID id, String title, boolean done) {}
+
+    record Plan(@MergeById("id") List<Task> tasks) {}
+
+    /** The arguments are a user and one of: show, add TITLE, tick NUMBER, reword NUMBER TITLE. */
+    public static void main(String[] arguments) {
+        try (Spaces device = Device.open(arguments[0], Codec.standard())) {
+            Space house = device.space("house");
+            ReplicatedDocument document = house.document("plan");
+            Device.trySync(house);
+
+            document.update(Plan.class, plan -> {
+                List<Task> tasks = new ArrayList<>(plan.tasks());
+                if (arguments[1].equals("add")) {
+                    tasks.add(new Task(UUID.randomUUID(), arguments[2], false));
+                } else if (!arguments[1].equals("show")) {
+                    int index = Integer.parseInt(arguments[2]) - 1;
+                    Task task = tasks.get(index);
+                    tasks.set(
+                            index,
+                            arguments[1].equals("tick")
+                                    ? new Task(task.id(), task.title(), true)
+                                    : new Task(task.id(), arguments[3], task.done()));
+                }
+                return new Plan(tasks);
+            });
+
+            System.out.println(Device.trySync(house));
+            for (Task task : document.read(Plan.class).tasks()) {
+                System.out.println((task.done() ? "[x] " : "[ ] ") + task.title());
+            }
+        }
+    }
+}
+// end
