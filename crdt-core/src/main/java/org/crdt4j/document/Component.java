@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
-import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.GenericType;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
@@ -170,7 +169,7 @@ final class Component {
         if (history.isContested()) {
             advice.onContestedName(storedName());
         }
-        Optional<Object> found = field.read(documents, namesIn(documents, depth), depth);
+        Optional<Object> found = field.read(documents, history.names(), depth);
         if (found.isPresent()) {
             Object value = found.get();
             if (kind == Kind.REGISTER && field.isNull(value)) {
@@ -206,7 +205,7 @@ final class Component {
 
     /** Whether a field of some kind under one of its names may be its own, or that of a component which it has replaced. */
     boolean mayBeStoredAs(Kind stored) {
-        return stored == kind || field.compound() != null || history.replacesRemoved();
+        return stored == kind || field.compound() != null || history.isContested();
     }
 
     /** Returns the policy of a component that {@linkplain #isRecord is a record}. */
@@ -224,31 +223,7 @@ final class Component {
                 && whereAbsent == null
                 && kotlinDefault == null
                 && (orElse == null || orElse.equals(field.form().zero()))
-                && field.read(documents, namesIn(documents, 1), 1).isEmpty();
-    }
-
-    private List<String> namesIn(List<Document> documents, int depth) {
-        List<String> names = history.names();
-        boolean usesFieldOfRemoved = history.replacesRemoved()
-                && documents.stream()
-                        .noneMatch(document -> document.kindsOf(names.get(0)).contains(kind))
-                && documents.stream().anyMatch(document -> fitsFieldOfRemoved(document, depth));
-        return usesFieldOfRemoved ? List.of(name) : names;
-    }
-
-    /* Releases up to 0.3.0 used one field for a removed component and the added one with its name. Only its class tells whose it is. */
-    private boolean fitsFieldOfRemoved(Document document, int depth) {
-        boolean isStandIn = document.field(new Field(name, Kind.REGISTER))
-                .filter(register -> SplitField.timeOf(register).equals(Place.INITIAL_TIME))
-                .isPresent();
-        try {
-            return !(isStandIn && kind == Kind.REGISTER)
-                    && field.read(List.of(document), List.of(name), depth)
-                            .filter(value -> !(value instanceof Refused) && !isEmpty(value))
-                            .isPresent();
-        } catch (IncompatibleTypeException | ArithmeticException ofAnotherClass) {
-            return false;
-        }
+                && field.read(documents, history.names(), 1).isEmpty();
     }
 
     static boolean isEmpty(Object value) {
@@ -272,9 +247,6 @@ final class Component {
             List<Runnable> edits) {
         Object after = get(record);
         List<String> names = usesEarlyNames ? history.earlyNameFirst() : history.names();
-        if (history.replacesRemoved() && kind != Kind.REGISTER) {
-            names = namesIn(Place.documentsAt(root, paths), paths.get(0).size() + 1);
-        }
         List<Place> places = Place.all(root, paths, names);
         if (after == null && (kind != Kind.REGISTER || orElse != null)) {
             throw new IllegalArgumentException(
@@ -297,7 +269,7 @@ final class Component {
         }
         if (kind == Kind.REGISTER
                 && content(after) == null
-                && (whereAbsent != null || history.replacesRemoved() || hasOtherKotlinDefault(record, 0))) {
+                && (whereAbsent != null || hasOtherKotlinDefault(record, 0))) {
             edits.add(() -> places.get(0).assign(FieldForm.NULL));
             return;
         }
@@ -309,6 +281,10 @@ final class Component {
             new SplitField(field).assign(places, history.earlyName(), content(after), edits);
         } else {
             field.compare(places, content(before), content(after), edits);
+            String earlyName = history.earlyName();
+            if (earlyName != null && !usesEarlyNames) {
+                edits.add(() -> Copies.noteOnlyName(places.get(0), earlyName));
+            }
         }
     }
 

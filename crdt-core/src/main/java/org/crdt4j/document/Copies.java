@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A register that is written under several names, for versions that know only one of them. Such a version removes only its own copy to write
  * null. So each further copy has a note, which is written last and lists the names: if a copy is missing, the others of that write are void.
+ *
+ * <p>A field of another kind cannot be copied, as its content would count twice. Its note lists only the name under which it is.
  */
 final class Copies {
     private static final String NOTE = "#copy:";
@@ -42,10 +44,28 @@ final class Copies {
         notesOf(copies.subList(1, copies.size())).forEach(note -> note.assign(List.copyOf(names)));
     }
 
+    /** Notes that a field which is no register stands for one with another name, unless that is noted already. */
+    static void noteOnlyName(Place field, String otherName) {
+        Place note = field.beside(noteOf(otherName));
+        if (!note.has(Kind.REGISTER) && !field.kinds().isEmpty()) {
+            note.assign(List.of(field.lastName()));
+        }
+    }
+
+    /** Returns the name of the field that stands for a place without being copied to it; null if there is none. */
+    static @Nullable String onlyNameOf(Place place) {
+        return noteOf(place).storedValue() instanceof List<?> names
+                        && names.size() == 1
+                        && names.get(0) instanceof String name
+                        && !name.isEmpty()
+                ? name
+                : null;
+    }
+
     /** Returns the original of a register, or null if it is no copy. */
     static @Nullable Place originalOf(Place copy) {
         return noteOf(copy).storedValue() instanceof List<?> names
-                        && !names.isEmpty()
+                        && names.size() > 1
                         && names.get(0) instanceof String name
                         && !name.isEmpty()
                         && !name.equals(copy.lastName())

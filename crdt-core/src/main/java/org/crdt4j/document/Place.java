@@ -75,7 +75,12 @@ public final class Place {
     static Place named(Document document, List<String> path, int checked) {
         Place place = new Place(document, path, true);
         for (int index = checked; index < path.size(); index++) {
-            RenamedPaths.check(document, path, index);
+            String name = RenamedPaths.fieldNameOf(document, place.names.subList(0, index + 1));
+            if (!name.equals(path.get(index))) {
+                List<String> changed = new ArrayList<>(place.names);
+                changed.set(index, name);
+                place = new Place(document, changed, true);
+            }
         }
         return place;
     }

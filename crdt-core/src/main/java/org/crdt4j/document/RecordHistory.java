@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.jspecify.annotations.Nullable;
 
@@ -28,15 +29,13 @@ final class RecordHistory {
      *
      * @param names the names of its fields, beginning with the one that is written
      * @param earlyName the name under which releases up to 0.3.0 look for it, if that is one of the other names
-     * @param replacesRemoved whether it was added under the name of a removed component, whose field releases up to 0.3.0 used for both
      * @param whereAbsent the declared value of an added component in older data
      * @param isEarly whether releases up to 0.3.0 may have written it; they left its field absent for null, zero and false
-     * @param isContested whether it has given up its first name
+     * @param isContested whether one of its names is contested, so that it is written under its early name
      */
     record Entry(
             List<String> names,
             @Nullable String earlyName,
-            boolean replacesRemoved,
             @Nullable Object whereAbsent,
             boolean isEarly,
             boolean isContested) {
@@ -96,8 +95,12 @@ final class RecordHistory {
     private boolean isContested(int index) {
         String first = declared.get(index).names().get(0);
         String early = declared.get(index).earlyName();
-        if (early == null || early.equals(first)) {
+        if (early == null) {
             return false;
+        }
+        if (early.equals(first)) { // it may have been added under the name of a removed component
+            return IntStream.range(0, index)
+                    .anyMatch(position -> first.equals(declared.get(position).earlyName()));
         }
         for (int position = 0; position < declared.size(); position++) {
             DeclaredChanges.Component other = declared.get(position);
@@ -120,17 +123,11 @@ final class RecordHistory {
                 names.add(name);
             }
         }
-        Integer owner = owners.get(latest);
-        boolean replacesRemoved = early != null
-                && owner != null
-                && !declared.get(owner).exists()
-                && component.names().get(0).equals(latest);
         entries.put(
                 latest,
                 new Entry(
                         List.copyOf(names),
                         names.indexOf(early) > 0 ? early : null,
-                        replacesRemoved,
                         component.substitute(),
                         early != null,
                         isContested));
@@ -151,7 +148,7 @@ final class RecordHistory {
     /** Returns where a component of the record is stored. */
     Entry of(String component) {
         Entry entry = entries.get(component);
-        return entry != null ? entry : new Entry(List.of(component), null, false, null, true, false);
+        return entry != null ? entry : new Entry(List.of(component), null, null, true, false);
     }
 
     /** Returns the values that older versions have to find for the removed components, by the names of their fields. */

@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import java.util.List;
+import java.util.Objects;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.jspecify.annotations.Nullable;
 
@@ -12,18 +13,31 @@ import org.jspecify.annotations.Nullable;
 final class RenamedPaths {
     private RenamedPaths() {}
 
-    /** Refuses the name at an index of a path if the document there has only fields of a record, and holds that component under another name. */
-    static void check(Document root, List<String> path, int index) {
+    /**
+     * Returns the name of the field that the last name of a path means.
+     *
+     * @throws IllegalArgumentException if the document there has only fields of a record, and holds that component under another name
+     * without a note
+     */
+    static String fieldNameOf(Document root, List<String> path) {
         DeclaredChanges changes = root.declaredChanges();
-        String name = path.get(index);
-        for (Class<?> record : changes.recordsRenamingTo(name)) {
-            for (Document document : Place.documentsAt(root, List.of(path.subList(0, index)))) {
-                if (document.kindsOf(name).isEmpty()
-                        && document.kindsOf(Copies.noteOf(name)).isEmpty()) {
-                    check(document, name, record, new RecordHistory(changes.componentsOf(record)));
-                }
-            }
+        String name = path.get(path.size() - 1);
+        List<Class<?>> records = changes.recordsRenamingTo(name);
+        if (records.isEmpty()) {
+            return name;
         }
+        List<List<String>> parent = List.of(path.subList(0, path.size() - 1));
+        List<Document> documents = Place.documentsAt(root, parent);
+        if (documents.isEmpty() || !documents.get(0).kindsOf(name).isEmpty()) {
+            return name;
+        }
+        if (!documents.get(0).kindsOf(Copies.noteOf(name)).isEmpty()) {
+            return Objects.requireNonNullElse(
+                    Copies.onlyNameOf(Place.all(root, parent, List.of(name)).get(0)), name);
+        }
+        records.forEach(
+                record -> check(documents.get(0), name, record, new RecordHistory(changes.componentsOf(record))));
+        return name;
     }
 
     private static void check(Document document, String name, Class<?> record, RecordHistory history) {

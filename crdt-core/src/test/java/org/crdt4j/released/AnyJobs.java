@@ -20,6 +20,9 @@ public interface AnyJobs {
 
     void moveByPath(String document, String location);
 
+    /** Adds a visit by path, and returns the renamed counter and the replaced component, read by path. */
+    String visitByPath(String document);
+
     List<byte[]> messages();
 
     void receive(List<byte[]> messages);

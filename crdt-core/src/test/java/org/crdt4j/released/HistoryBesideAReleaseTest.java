@@ -52,6 +52,18 @@ class HistoryBesideAReleaseTest {
     }
 
     @Test
+    void newDocument_hasTheSameRecordAndPathsAsAtTheRelease() {
+        for (int job = 0; job < JobsProgram.JOBS; job++) {
+            String document = "job " + job;
+            notUpgraded.write(document, job);
+            today.write(document, job);
+
+            assertEquals(notUpgraded.visitByPath(document), today.visitByPath(document), document);
+            assertSame(notUpgraded, today, document);
+        }
+    }
+
+    @Test
     void renamedRegisterOfANewDocument_isSharedWithTheRelease() {
         today.write("job", 0);
         exchange();

@@ -22,10 +22,11 @@ public final class JobsProgram implements AnyJobs {
             String name,
             Integer age,
             String email,
-            boolean active) {}
+            boolean active,
+            String code) {}
 
     private static final ClassHistory HISTORY = ClassHistory.start(
-                    "site", "calls", "to", "from", "name", "age", "years")
+                    "site", "calls", "to", "from", "name", "age", "years", "code")
             .renamed("site", "location")
             .renamed("calls", "visits")
             .renamed("to", "swapped")
@@ -36,7 +37,9 @@ public final class JobsProgram implements AnyJobs {
             .removed("age", 7)
             .renamed("years", "age")
             .added("email", "none")
-            .added("active", true);
+            .added("active", true)
+            .removed("code", 1)
+            .added("code", "new");
 
     private final Replica replica = Replica.builder("jobs")
             .codec(Codec.builder().register(Job.class, 100, HISTORY).build())
@@ -46,11 +49,11 @@ public final class JobsProgram implements AnyJobs {
     public void write(String document, int job) {
         replica.document(document)
                 .write(List.of(
-                                new Job("Cork", 0, null, null, null, null, null, null, false),
-                                new Job("Vigo", 2, "Oslo", "Rome", "Pump", "Ann", 40, "ann@example.org", true),
-                                new Job("Bern", 1, null, "Oslo", null, "Bob", null, "none", false),
-                                new Job(null, 3, "Rome", null, "Valve", null, 7, null, true),
-                                new Job(null, 0, null, null, null, "Cy", null, null, false))
+                                new Job("Cork", 0, null, null, null, null, null, null, false, null),
+                                new Job("Vigo", 2, "Oslo", "Rome", "Pump", "Ann", 40, "ann@example.org", true, "A"),
+                                new Job("Bern", 1, null, "Oslo", null, "Bob", null, "none", false, "B"),
+                                new Job(null, 3, "Rome", null, "Valve", null, 7, null, true, null),
+                                new Job(null, 0, null, null, null, "Cy", null, null, false, "C"))
                         .get(job));
     }
 
@@ -72,6 +75,13 @@ public final class JobsProgram implements AnyJobs {
     @Override
     public void moveByPath(String document, String location) {
         replica.document(document).update(it -> it.at("location").assign(location));
+    }
+
+    @Override
+    public String visitByPath(String document) {
+        replica.document(document).update(it -> it.at("visits").increment(1));
+        return replica.document(document)
+                .read(it -> it.at("visits").count() + " " + it.at("code").value());
     }
 
     @Override
