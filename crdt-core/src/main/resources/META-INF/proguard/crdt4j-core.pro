@@ -11,6 +11,9 @@
 -keep @interface com.esotericsoftware.kryo.kryo5.serializers.FieldSerializer$Bind { *; }
 -keepclassmembers class * { @com.esotericsoftware.kryo.kryo5.serializers.FieldSerializer$Bind <fields>; }
 
+# A shrunk application has no closed modules. Without this rule it would contain all of Kryo, which is asked for the fields of their classes.
+-assumevalues class org.crdt4j.platform.Reflection { public static boolean isInaccessible(java.lang.RuntimeException) return false; }
+
 # Messages and logs name these classes.
 -keepnames class org.crdt4j.** extends java.lang.Throwable
 

@@ -45,7 +45,8 @@ final class ShrunkClassesTest {
     public static final class WithNames implements Supplier<byte[]> {
         @Override
         public byte[] get() {
-            return bytesOf(Codec.builder().register(Customer.class, 100, ClassHistory.start("Customer.city", "Customer.name")));
+            return bytesOf(Codec.builder()
+                    .register(Customer.class, 100, ClassHistory.start("Customer.city", "Customer.name")));
         }
     }
 
@@ -76,12 +77,17 @@ final class ShrunkClassesTest {
 
     @Test
     void aPlainClassNeedsTheNamesOfItsFields() {
-        assertRefused(WithoutNames.class, Customer.class, kept -> {}, "ClassHistory.start(\"Customer.city\", \"Customer.name\")");
+        assertRefused(
+                WithoutNames.class,
+                Customer.class,
+                kept -> {},
+                "ClassHistory.start(\"Customer.city\", \"Customer.name\")");
     }
 
     @Test
     void renamedFieldsAreRefused() {
-        Consumer<ClassNode> rename = type -> type.fields.forEach(field -> field.name = field.name.equals("city") ? "b" : "a");
+        Consumer<ClassNode> rename =
+                type -> type.fields.forEach(field -> field.name = field.name.equals("city") ? "b" : "a");
         assertRefused(WithNames.class, Customer.class, rename, "-keep class");
     }
 
@@ -106,7 +112,9 @@ final class ShrunkClassesTest {
             throws ReflectiveOperationException {
         ClassLoader loader = new ChangingLoader(
                 Map.of(changed.getName(), change, VirtualMachine.class.getName(), ShrunkClassesTest::claimAndroid));
-        return ((Supplier<?>) loader.loadClass(program.getName()).getConstructor().newInstance()).get();
+        return ((Supplier<?>)
+                        loader.loadClass(program.getName()).getConstructor().newInstance())
+                .get();
     }
 
     private static void claimAndroid(ClassNode virtualMachine) {
