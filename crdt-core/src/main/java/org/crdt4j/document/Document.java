@@ -307,6 +307,12 @@ public final class Document
         return readKey(field, FieldObject::live);
     }
 
+    /** Like the other form, for a field at any depth. */
+    @InternalApi
+    public Optional<CausalCrdt<?, ?>> field(Path path) {
+        return this.<CausalCrdt<?, ?>, CausalCrdt<?, ?>>readAt(path.names(), path.kind(), live -> live);
+    }
+
     /**
      * Changes the live object of a field of any kind, and creates it if it is absent.
      *

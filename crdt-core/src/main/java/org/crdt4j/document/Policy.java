@@ -249,6 +249,30 @@ public final class Policy<R extends Record> {
         return document -> document.bound(this).valueAt(document, names);
     }
 
+    /**
+     * Returns the paths of the fields from which a component is read in a document. A renamed component has several.
+     *
+     * @param path the name of a component, with dots for those of nested records
+     */
+    @InternalApi
+    public List<List<String>> storedPathsOf(Document document, String path) {
+        Policy<?> policy = document.bound(this);
+        List<List<String>> paths = List.of(List.of());
+        for (String name : path.split("\\.", -1)) {
+            Component component = policy.named(name);
+            RecordHistory.Entry entry = policy.history.of(name);
+            boolean usesLatestNames = policy.history.usesLatestNames(Place.documentsAt(document, paths));
+            List<String> names = usesLatestNames ? entry.latestNames() : entry.names();
+            paths = paths.stream()
+                    .flatMap(outer -> names.stream()
+                            .map(inner -> Stream.concat(outer.stream(), Stream.of(inner))
+                                    .toList()))
+                    .toList();
+            policy = component.isRecord() ? component.nested() : policy;
+        }
+        return paths;
+    }
+
     /** Returns the components whose names have a field of another kind in a document, with dots for those of nested records. */
     @InternalApi
     public Set<String> misfitsIn(Document document) {

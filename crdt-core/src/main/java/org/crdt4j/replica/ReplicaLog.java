@@ -425,6 +425,12 @@ public final class ReplicaLog {
         return lock.reading(() -> ValueSizes.freedBy(checked(upload, mayWrite), state, unreadable));
     }
 
+    /** Throws like {@link #receiveWhole}, but changes nothing. Returns the last event of each origin that is new in an upload. */
+    @InternalApi
+    public VersionVector check(byte[] upload, Predicate<ReplicaId> mayWrite) {
+        return lastEventsIn(lock.reading(() -> checked(List.of(upload), mayWrite)));
+    }
+
     /** Returns the last event of each origin in an upload. Takes no lock, and decodes no content. */
     public VersionVector lastEventsIn(List<byte[]> upload) {
         Map<ReplicaId, Long> last = new HashMap<>();

@@ -118,6 +118,11 @@ public final class UploadReview {
             return step.types();
         }
 
+        /** Returns whether it deletes a document, or the nested one at a path. The upload must have the changes as they were made. */
+        public boolean deletesDocument(String name, List<String> path) {
+            return step.deletesDocument(name, path);
+        }
+
         /** Returns the read-only objects after the change, or before it. */
         public ReplicaObjects objects(boolean isAfter) {
             return new ReadOnlyObjects(

@@ -12,7 +12,9 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.document.Field;
 import org.crdt4j.document.FieldStore;
+import org.crdt4j.document.Kind;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.set.GrowOnlySet;
@@ -87,6 +89,26 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
     @SuppressWarnings({"unchecked", "rawtypes"}) // the store is a part of this delta's store
     ObjectDelta<T, D, C> adding(DotStore<?> store) {
         return with(store.isEmpty() ? type.bottom() : new Causal(store.addition(), CausalContext.of(store)));
+    }
+
+    /**
+     * Whether this deletes a document, or the nested one at a path. Every other change of a document lists the fields that it touches.
+     * A state does not, so the answer is meaningless for one.
+     */
+    boolean deletesDocument(List<String> path) {
+        if (!(delta instanceof Causal<?> causal) || causal.context().isEmpty()) {
+            return false;
+        }
+        DotStore<?> store = causal.store();
+        for (String name : path) {
+            if (!(store instanceof DotMap<?, ?> fields
+                    && fields.get(new Field(name, Kind.DOCUMENT)) instanceof KeyStore<?> key
+                    && key.child() instanceof FieldStore field)) {
+                return false;
+            }
+            store = field.content();
+        }
+        return store instanceof DotMap<?, ?> fields && !fields.isPartial();
     }
 
     boolean hasOnlyPlaceholders() {

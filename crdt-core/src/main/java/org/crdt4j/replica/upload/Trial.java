@@ -19,6 +19,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.document.Document;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.message.Fingerprint;
@@ -54,6 +55,19 @@ public final class Trial {
         private final List<ObjectChange<?>> reports = new ArrayList<>();
         private final List<Runnable> returnsOfCopies = new ArrayList<>(0);
 
+        private final Effect effect;
+
+        private Step(Effect effect) {
+            this.effect = effect;
+        }
+
+        /** Whether the effect deletes a document, or the nested one at a path. It must consist of changes as they were made. */
+        public boolean deletesDocument(String name, List<String> path) {
+            ObjectDelta<?, ?, ?> delta =
+                    effect.deltas.get(new Effect.Key(name, Document.type().name()));
+            return delta != null && delta.deletesDocument(path);
+        }
+
         /** Returns the reports, sorted by the names of their objects. */
         public List<ObjectChange<?>> reports() {
             return reports.stream()
@@ -83,7 +97,7 @@ public final class Trial {
 
     /** Applies an effect to new copies. It counts for later steps only if it is {@linkplain #keep kept}. */
     Step attempt(Effect effect) {
-        Step step = new Step();
+        Step step = new Step(effect);
         VersionVector reached = effect.pushes.stream()
                 .reduce(version, (upTo, push) -> upTo.with(push.origin(), push.last()), VersionVector::join);
         return lock.reading(() -> {

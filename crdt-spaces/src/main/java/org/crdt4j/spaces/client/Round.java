@@ -158,6 +158,9 @@ final class Round {
             if (part.length > 0 && track.refused.bringsBackOnly && client.connection.supports(Capability.RULE)) {
                 client.connection.send(new Frame.BringsBack(track.space));
             }
+            if (part.length > 0 && !track.refused.isAsMade && client.connection.supports(Capability.RULE)) {
+                client.connection.send(new Frame.OfState(track.space));
+            }
             client.connection.send(sync);
         }
     }

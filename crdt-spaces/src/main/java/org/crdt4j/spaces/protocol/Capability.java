@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * release 0.3.0 with {@link Frame.Tags}. Unknown bits are ignored.
  */
 public enum Capability {
-    /** The server may send {@link Frame.Refused}, and takes {@link Frame.BringsBack}. It offers this only if it has a rule for uploads. */
+    /** The server may send {@link Frame.Refused}, and takes {@link Frame.BringsBack} and {@link Frame.OfState}. It offers this only if it has a rule for uploads. */
     RULE(21),
 
     /** The server may send {@link Frame.Reason}. */

@@ -167,6 +167,9 @@ public sealed interface Frame {
     /** Precedes a {@link Sync} whose upload has only what the server has lost, although some of that may have new event numbers. */
     record BringsBack(String space) implements Frame {}
 
+    /** Precedes a {@link Sync} whose upload is made of the present state, and not of the changes as they were made. */
+    record OfState(String space) implements Frame {}
+
     /** The next bytes of the changes of a {@link State}. */
     record More(String space, byte[] data) implements Frame {}
 

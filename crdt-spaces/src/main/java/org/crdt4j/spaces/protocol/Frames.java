@@ -36,6 +36,7 @@ public final class Frames {
     private static final int CLASSES = 100;
 
     private static final int BRINGS_BACK = 20;
+    private static final int OF_STATE = 21;
     private static final int REFUSED = 90;
 
     private static final int FRESH = 1;
@@ -65,6 +66,8 @@ public final class Frames {
             out.count(LIST_SPACES).count(request.number()).number(request.digest());
         } else if (frame instanceof Frame.BringsBack lost) {
             out.count(BRINGS_BACK).text(lost.space());
+        } else if (frame instanceof Frame.OfState state) {
+            out.count(OF_STATE).text(state.space());
         } else if (frame instanceof Frame.Here here) {
             out.count(HERE).text(here.space()).presence(here.state());
         } else {
@@ -150,6 +153,7 @@ public final class Frames {
             case OFFER -> new Frame.Offer(Capability.fromBits(in.number()), in.name());
             case REASON -> new Frame.Reason(in.name(), in.reason(MAX_REASON_BYTES));
             case BRINGS_BACK -> new Frame.BringsBack(in.name());
+            case OF_STATE -> new Frame.OfState(in.name());
             case REFUSED -> readRefused(in);
             case TIME -> new Frame.Time(in.number());
             case CLASSES -> new Frame.Classes(ClassLayouts.parse(in.rest()));

@@ -83,6 +83,7 @@ final class Exchange {
     private final Session session;
     private final String space;
     private final boolean bringsBackOnly;
+    private final boolean isAsMade;
 
     /* of the client's data; -1 if it has none of the server's */
     private int generation;
@@ -99,6 +100,7 @@ final class Exchange {
         session = watch.session;
         space = watch.space;
         bringsBackOnly = session.takeBringsBack(space);
+        isAsMade = session.takeAsMade(space);
     }
 
     /** Takes a request, and returns a future that completes when its upload is stored. */
@@ -133,8 +135,9 @@ final class Exchange {
             }
             VersionVector claimed = sync.has().applyTo(signed.version());
             if (uploads) {
-                InitialUploads.check(hub, watch, loaded, sync.has().entries().keySet());
-                accept(loaded, sync.upload(), signed.version());
+                InitialUploads initial = new InitialUploads(
+                        hub, watch, loaded, sync.has().entries().keySet());
+                accept(loaded, sync.upload(), signed.version(), initial);
             } else if (verdict == Frame.Verdict.READ_ONLY) {
                 noteChangesOfReader(claimed, loaded.replica().version());
             }
@@ -174,7 +177,7 @@ final class Exchange {
         }
     }
 
-    private void accept(LoadedSpace loaded, byte[] upload, VersionVector vouched) {
+    private void accept(LoadedSpace loaded, byte[] upload, VersionVector vouched, InitialUploads initial) {
         VersionVector version = loaded.replica().version();
         if (!version.covers(Objects.requireNonNull(watch.reported))) {
             afterUpload = null; // the store has lost what the upload builds on
@@ -190,10 +193,12 @@ final class Exchange {
             Predicate<ReplicaId> writers = writers(version, vouched, reach);
             checkRoom(loaded, upload, writers);
             Function<Upload, Verdict> rule = session.user().rule();
+            Runnable claim = () -> initial.claim(upload, writers);
             if (rule == null) {
+                claim.run();
                 loaded.accept(session.user().name(), upload, writers);
-            } else if (!isAccepted(new RuleCheck(hub, session.user().name(), rule, loaded)
-                    .accept(upload, writers, broughtBack(version, vouched, reach)))) {
+            } else if (!isAccepted(new RuleCheck(hub, session.user().name(), rule, loaded, isAsMade)
+                    .accept(upload, writers, broughtBack(version, vouched, reach), claim))) {
                 return;
             }
             afterUpload = loaded.replica().version();

@@ -40,8 +40,11 @@ final class RuleCheck {
     private final String author;
     private final Function<Upload, Verdict> rule;
     private final LoadedSpace loaded;
+    private final boolean isAsMade;
 
-    RuleCheck(Hub hub, String author, Function<Upload, Verdict> rule, LoadedSpace loaded) {
+    /** Creates a check for one upload, of which it may be known that it has the changes as they were made. */
+    RuleCheck(Hub hub, String author, Function<Upload, Verdict> rule, LoadedSpace loaded, boolean isAsMade) {
+        this.isAsMade = isAsMade;
         this.hub = hub;
         this.author = author;
         this.rule = rule;
@@ -52,10 +55,12 @@ final class RuleCheck {
      * Applies an upload completely or not at all.
      *
      * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
+     * @param whenAccepted runs under no lock, before an accepted upload is applied
      * @return what the rule has refused; empty if the upload was applied
      * @throws Exchange.Decline if the rule has failed
      */
-    List<Frame.RefusedEvents> accept(byte[] upload, Predicate<ReplicaId> writers, VersionVector confirmed) {
+    List<Frame.RefusedEvents> accept(
+            byte[] upload, Predicate<ReplicaId> writers, VersionVector confirmed, Runnable whenAccepted) {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long uploadsBefore = loaded.checkedUploads.get();
             boolean mayIgnoreServer = attempt >= ATTEMPTS_AGAINST_SERVER;
@@ -63,6 +68,7 @@ final class RuleCheck {
             UploadReview review = UploadReview.begin(loaded.replica(), upload, writers, confirmed);
             Map<CausalContext, String> refused = review.ask(this::ask);
             if (refused.isEmpty()) {
+                whenAccepted.run();
                 if (review.apply(accepted -> store(accepted, writers), standsAnyway)) {
                     return List.of();
                 }
@@ -83,7 +89,7 @@ final class RuleCheck {
 
     private Optional<String> ask(UploadReview.Proposal proposal) {
         try {
-            return ApplicationCode.call(() -> rule.apply(new Shown(loaded.name(), proposal)))
+            return ApplicationCode.call(() -> rule.apply(new Shown(loaded.name(), proposal, isAsMade)))
                     .refusal()
                     .map(RuleCheck::cut);
         } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError failure) {
@@ -101,8 +107,10 @@ final class RuleCheck {
         private final String space;
         private final UploadReview.Proposal proposal;
         private final Map<String, Set<String>> types;
+        private final boolean isAsMade;
 
-        Shown(String space, UploadReview.Proposal proposal) {
+        Shown(String space, UploadReview.Proposal proposal, boolean isAsMade) {
+            this.isAsMade = isAsMade;
             this.space = space;
             this.proposal = proposal;
             types = proposal.types();
@@ -126,6 +134,11 @@ final class RuleCheck {
         @Override
         public boolean hasType(String name, CrdtType<?, ?, ?> type) {
             return Set.of(type.name()).equals(types.get(name));
+        }
+
+        @Override
+        public boolean deletesDocument(String name, List<String> path) {
+            return isAsMade && proposal.deletesDocument(name, path);
         }
 
         @Override

@@ -68,6 +68,8 @@ final class Session implements QueuedSession {
 
     /* the space for which the client has announced that its next upload has only what the server has lost */
     private @Nullable String bringsBack;
+    /* the same for an upload that is made of a state */
+    private @Nullable String ofState;
     private long recheckAt;
     private long beatAt;
 
@@ -156,6 +158,8 @@ final class Session implements QueuedSession {
             requests.expect(held);
         } else if (frame instanceof Frame.BringsBack lost) {
             bringsBack = lost.space();
+        } else if (frame instanceof Frame.OfState state) {
+            ofState = state.space();
         } else if (frame instanceof Frame.Leave leave) {
             watches.leave(leave.space());
         } else {
@@ -218,6 +222,13 @@ final class Session implements QueuedSession {
         boolean isAnnounced = space.equals(bringsBack);
         bringsBack = null;
         return isAnnounced;
+    }
+
+    /** Returns whether the upload of the request which has just come is known to have the changes as they were made. */
+    boolean takeAsMade(String space) {
+        boolean isOfState = space.equals(ofState);
+        ofState = null;
+        return supports(Capability.RULE) && !isOfState;
     }
 
     /** Whether the client has announced a capability. It does so before its first request. */

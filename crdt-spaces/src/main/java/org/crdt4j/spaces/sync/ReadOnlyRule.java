@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Inventory;
 import org.crdt4j.crdt.MapChange;
-import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.Kind;
 import org.crdt4j.document.Path;
 import org.crdt4j.document.Policy;
 import org.crdt4j.error.CrdtException;
@@ -45,11 +50,12 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
             }
             List<String> misfits = DocumentsRule.newMisfits(upload, name, type).toList();
             for (Map.Entry<String, Function<Document, @Nullable Object>> reader : readers.entrySet()) {
-                Object before = read(upload.before(), name, reader.getValue());
                 if (misfits.stream()
                                 .anyMatch(path -> isWithin(path, reader.getKey()) || isWithin(reader.getKey(), path))
-                        || hasOverruledWrite(upload, name, reader.getKey())
-                        || !Objects.deepEquals(before, read(upload.after(), name, reader.getValue()))) {
+                        || !Objects.deepEquals(
+                                read(upload.before(), name, reader.getValue()),
+                                read(upload.after(), name, reader.getValue()))
+                        || isTouched(upload, name, reader.getKey())) {
                     return Verdict.refuse("clients cannot change '" + reader.getKey() + "' of '" + name + "'");
                 }
             }
@@ -61,22 +67,60 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
         return path.equals(component) || path.startsWith(component + ".");
     }
 
-    /* A write that loses against a later one changes no value, but listeners would hear of it. */
-    private static boolean hasOverruledWrite(Upload upload, String name, String component) {
+    /* Some changes leave the value of a component as it is: a write that loses against a later one, an edit of an item that was removed, the
+     * formatting of a text, and a deletion whose author has not seen the latest write. Listeners or later merges could still show them. */
+    private boolean isTouched(Upload upload, String name, String component) {
+        List<List<String>> paths = upload.after()
+                .document(name)
+                .read((Document document) -> Policy.ofAny(type).storedPathsOf(document, component));
+        Map<Path, CausalContext> before = writesAt(upload.before(), name, paths);
+        for (Map.Entry<Path, CausalContext> field :
+                writesAt(upload.after(), name, paths).entrySet()) {
+            CausalContext earlier = before.get(field.getKey());
+            /* A register may be written again with its value, since that is how a user corrects it. */
+            boolean isWritten = earlier == null
+                    ? !before.isEmpty()
+                    : field.getKey().kind() != Kind.REGISTER && !earlier.covers(field.getValue());
+            List<String> names = field.getKey().names();
+            if (isWritten || isUpdated(upload, name, names) || isInsideDeletion(upload, name, names)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /* returns the events of the content of each field at some paths */
+    private static Map<Path, CausalContext> writesAt(ReplicaObjects objects, String name, List<List<String>> paths) {
+        return objects.document(name).read((Document document) -> {
+            Map<Path, CausalContext> writes = new HashMap<>();
+            for (List<String> path : paths) {
+                for (Kind kind : Kind.values()) {
+                    Path address = new Path(path, kind);
+                    document.field(address)
+                            .ifPresent(field -> writes.put(
+                                    address, Inventory.of(field.frozenStore()).elements()));
+                }
+            }
+            return writes;
+        });
+    }
+
+    private static boolean isUpdated(Upload upload, String name, List<String> stored) {
         for (ObjectChange<?> change : upload.changes()) {
             if (change.name().equals(name) && change.change() instanceof MapChange<?, ?> fields) {
-                for (Map.Entry<?, ?> field : fields.updated().entrySet()) {
-                    if (field.getKey() instanceof Path path
-                            && isWithin(String.join(".", path.names()), component)
-                            && field.getValue() instanceof Optional<?> report
-                            && report.orElse(null) instanceof RegisterChange<?> register
-                            && !register.overruled().isEmpty()) {
+                for (Object field : fields.updated().keySet()) {
+                    if (field instanceof Path path && Collections.indexOfSubList(path.names(), stored) == 0) {
                         return true;
                     }
                 }
             }
         }
         return false;
+    }
+
+    private static boolean isInsideDeletion(Upload upload, String name, List<String> stored) {
+        return IntStream.range(0, stored.size())
+                .anyMatch(depth -> upload.deletesDocument(name, stored.subList(0, depth)));
     }
 
     /* A component that cannot be read is represented by the reason, so that damaging it counts as a change. */

@@ -3,6 +3,7 @@ package org.crdt4j.spaces.sync;
 
 import java.util.List;
 import java.util.Set;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReplicaObjects;
@@ -28,6 +29,13 @@ public interface Upload {
      * @param type for example {@code Document.type()}
      */
     boolean hasType(String name, CrdtType<?, ?, ?> type);
+
+    /**
+     * Returns whether the client is known to have deleted a document, or the nested one at a path. Fields that others have written
+     * concurrently are still there after such a change.
+     */
+    @InternalApi
+    boolean deletesDocument(String name, List<String> path);
 
     /** {@return the objects of the space without the changes} They can only be read. */
     ReplicaObjects before();

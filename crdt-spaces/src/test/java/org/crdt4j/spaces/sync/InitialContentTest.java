@@ -21,6 +21,7 @@ import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.faults.Line;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
@@ -288,6 +289,20 @@ final class InitialContentTest {
         strict.space("s").initialize(tx -> tx.register("price").assign(1));
         ann.await("s", State.STORED);
         assertEquals(List.of("milk", "tea"), strict.space("s").list("list").snapshot());
+    }
+
+    @Test
+    void contentThatIsRefusedKeepsNoOtherContentFromItsObject() {
+        Server strict = devices.server(
+                database, builder -> builder, builder -> builder.rule((user, upload) -> Verdict.refuse("no")));
+        Device ann = edited("ann", tx -> tx.register("price").assign(1), space -> {});
+        ann.cable().leadTo(strict.endpoint());
+        ann.goOnline();
+        Line.until(() -> strict.endpoint().refusals().getOrDefault(SyncReason.Kind.RULE, 0L) > 0);
+
+        strict.space("s").initialize(tx -> tx.register("price").assign(100));
+        assertEquals(Optional.of(100), strict.space("s").register("price").value());
+        Line.until(() -> ann.space("s").register("price").value().equals(Optional.of(100)));
     }
 
     @Test
