@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upload.Withdrawing;
@@ -35,6 +37,15 @@ public final class Withdrawal {
      */
     @InternalApi
     public record Plan(List<Group> groups, List<byte[]> replacements) {}
+
+    /**
+     * The messages of a log in two parts.
+     *
+     * @param confirmed those that a server has
+     * @param unsent the other pushes, in the order in which they were made
+     */
+    @InternalApi
+    public record Parts(List<byte[]> confirmed, List<byte[]> unsent) {}
 
     private final Replica replica;
     private final Withdrawing withdrawing;
@@ -67,6 +78,12 @@ public final class Withdrawal {
                                         plan.events().get(index), plan.groups().get(index)))
                                 .toList(),
                         plan.replacements()));
+    }
+
+    /** Divides a log at the version of a server. Returns nothing if it has some unsent events only as a part of a state. Takes no lock. */
+    public Optional<Parts> divide(List<byte[]> log, VersionVector confirmed) {
+        List<byte[]> others = new ArrayList<>();
+        return withdrawing.separate(log, confirmed, others).map(unsent -> new Parts(others, unsent));
     }
 
     /** Returns a function that puts into messages, in the place of each push, the last of some replacements that has its numbers. */

@@ -4,6 +4,7 @@ package org.crdt4j.spaces;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -95,6 +96,7 @@ final class Engine {
                 archive,
                 this::hasUnsent,
                 this::beforeSnapshot,
+                this::confirmed,
                 threads.snapshots,
                 diagnostics);
         upkeep = new Upkeep(settings, spaces, threads.timer, threads.readers, diagnostics);
@@ -117,6 +119,10 @@ final class Engine {
 
     private boolean hasUnsent(String space) {
         return client != null && client.hasUnsent(space);
+    }
+
+    private VersionVector confirmed(String space, int generation) {
+        return Objects.requireNonNull(client).confirmed(space, generation);
     }
 
     void start() {

@@ -4,6 +4,7 @@ package org.crdt4j.replica.upload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.replica.message.Message;
@@ -125,6 +127,34 @@ public final class Withdrawing {
             }
         }
         return found.covers(unsent) ? pushes : List.of();
+    }
+
+    /**
+     * Returns the pushes of a log that a server lacks, and adds its other messages to a list.
+     *
+     * @return empty if the log has some unsent events only as a part of a state
+     */
+    public Optional<List<byte[]>> separate(List<byte[]> log, VersionVector confirmed, List<byte[]> others) {
+        Map<Dot, byte[]> unsent = new LinkedHashMap<>();
+        for (byte[] bytes : log) {
+            Message message = decode(bytes);
+            List<Message.AnyPush> pushes = PushJoin.pushesIn(message);
+            if (!confirmed.covers(PushJoin.headerOf(message))) {
+                return Optional.empty();
+            } else if (pushes.stream().allMatch(push -> confirmed.covers(lastEventOf(push)))) {
+                others.add(bytes);
+                continue;
+            }
+            for (Message.AnyPush push : pushes) {
+                byte[] alone = pushes.size() == 1 ? bytes : encode(push);
+                if (confirmed.covers(lastEventOf(push))) {
+                    others.add(alone);
+                } else {
+                    unsent.putIfAbsent(lastEventOf(push), alone);
+                }
+            }
+        }
+        return Optional.of(List.copyOf(unsent.values()));
     }
 
     private static boolean overlap(CausalContext one, CausalContext other) {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Unconfirmed {
 
     private static final long FOLD_BYTES = 256 << 10;
+    private static final int PUSH_BYTES_FOR_A_BYTE_OF_STATE = 4;
 
     /**
      * What the log lacks.
@@ -72,6 +73,7 @@ public final class Unconfirmed {
     /* whether an event was too large for a message, so that only a fold can store it */
     private volatile boolean needsFold;
     private volatile boolean isClosed;
+    private volatile boolean keepsEvents;
 
     /* These are written under the monitor, under which no other lock is taken. */
     private volatile long bytes;
@@ -103,8 +105,17 @@ public final class Unconfirmed {
         this.confirmations = new Confirmations(0, callbacks);
     }
 
-    /** Sets the size up to which local events wait as they were made. It must be called before the first change. */
+    /** Whether a device keeps many changes as they were made: it does unless most of their content is not part of the state any more. */
+    public static boolean isWorthKeeping(long pushBytes, List<byte[]> state) {
+        return pushBytes <= PUSH_BYTES_FOR_A_BYTE_OF_STATE * Replay.size(state);
+    }
+
+    /**
+     * Lets local events wait as they were made up to some size, and beyond that while they are {@linkplain #isWorthKeeping worth keeping}. It
+     * must be called before the first change.
+     */
     public synchronized void foldAbove(long size) {
+        keepsEvents = true;
         foldBytes = size;
         setSize(bytes, size);
     }
@@ -235,6 +246,10 @@ public final class Unconfirmed {
         List<byte[]> messages = replica.deltasSince(versionInLog(identity, replica.version()));
         long lastEvent = replica.version().get(identity);
         synchronized (this) {
+            if (keepsEvents && !needsFold && (localBytes() <= foldBytes || isWorthKeeping(localBytes(), messages))) {
+                setSize(bytes, 2 * bytes);
+                return;
+            }
             for (Change change : heldBack) {
                 add(change);
             }
@@ -267,6 +282,14 @@ public final class Unconfirmed {
             }
         }
         return VersionVector.copyOf(entries);
+    }
+
+    @GuardedBy("this")
+    private long localBytes() {
+        return changes.stream()
+                .filter(each -> each.change.origin != null)
+                .mapToLong(each -> Replay.size(each.change.run.messages))
+                .sum();
     }
 
     @GuardedBy("this")

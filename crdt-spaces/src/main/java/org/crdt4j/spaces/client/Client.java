@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.host.SpaceHost;
@@ -283,6 +284,14 @@ public final class Client {
     /** Takes the log of a space before a snapshot replaces it. It uses the store on the calling thread. */
     public void beforeSnapshot(String space, LogRead whole) {
         UnsentNotes.write(this, space, whole);
+    }
+
+    /** Returns the events that a server has confirmed for some generation of a space on this device, to this program or to another one. */
+    public VersionVector confirmed(String space, int generation) {
+        VersionVector stored = tracks.stored(space, generation).signed().version();
+        Track track = tracks.byName.get(space);
+        Cursor known = track == null ? Cursor.NONE : track.cursor;
+        return known.generation() == generation ? stored.join(known.signed().version()) : stored;
     }
 
     /** Returns whether a space has changes that the server has not confirmed. */

@@ -169,7 +169,8 @@ final class Tracks {
         return true;
     }
 
-    private Cursor stored(String space, int generation) {
+    /** Returns the cursor that the store has. Thread-safe. */
+    Cursor stored(String space, int generation) {
         byte[] mark = client.spaces.deviceStore().mark(space, Cursor.MARK);
         return mark == null ? Cursor.NONE : Cursor.of(new Store.Mark(space, Cursor.MARK, mark), generation);
     }

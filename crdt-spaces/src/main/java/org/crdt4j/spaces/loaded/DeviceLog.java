@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeviceLog {
 
-    /** Up to this size a device keeps its unsent changes as they were made, so that it can withdraw single ones. */
+    /** Up to this size a device keeps its unsent changes as they were made, even if most of their content was overwritten. */
     public static final long UNSENT_BYTES = 16 << 20;
 
     private final LoadedSpace loaded;
@@ -48,9 +48,9 @@ public final class DeviceLog {
         (LogRead.REPLACEMENTS.equals(author) ? replacements : changes).addAll(messages);
     }
 
-    /** Returns the messages after the snapshot, without the content of withdrawn events. */
+    /** Returns the messages without the content of withdrawn events. Those of the snapshot are included, since it may end with unsent pushes. */
     public List<byte[]> changes() {
-        return withdrawal.replacing(replacements).apply(changes);
+        return withdrawal.replacing(replacements).apply(asWritten());
     }
 
     /** Returns what tells the changes of the user from the content around them. It can still be used after the store has deleted the space. */

@@ -7,7 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.cache.Replay;
@@ -34,12 +37,15 @@ public final class Snapshots {
 
     private static final long SMALL_HEAP_BYTES = 256 << 10;
 
+    private final Settings settings;
     private final Store store;
     private final LoadedSpaces spaces;
     private final Copies copies;
     private final Archive archive;
     private final Predicate<String> hasUnsent;
     private final BiConsumer<String, LogRead> beforeSnapshot;
+    /* on a device, the events of a space that its server has */
+    private final BiFunction<String, Integer, VersionVector> confirmed;
     private final Diagnostics diagnostics;
     private final Jobs jobs;
     private final Set<String> required = ConcurrentHashMap.newKeySet();
@@ -52,9 +58,12 @@ public final class Snapshots {
             Archive archive,
             Predicate<String> hasUnsent,
             BiConsumer<String, LogRead> beforeSnapshot,
+            BiFunction<String, Integer, VersionVector> confirmed,
             Executor executor,
             Diagnostics diagnostics) {
+        this.settings = settings;
         this.store = store;
+        this.confirmed = confirmed;
         this.spaces = spaces;
         copies = new Copies(settings);
         this.archive = archive;
@@ -74,7 +83,7 @@ public final class Snapshots {
         request(space);
     }
 
-    /* A client can withdraw a refused change only from its log. It asks again when it has sent everything. */
+    /* A snapshot would have to keep the unsent changes. The client asks again when it has sent everything. */
     private boolean isPutOff(String space, long logBytes) {
         return hasUnsent.test(space) && logBytes < DeviceLog.UNSENT_BYTES;
     }
@@ -91,13 +100,27 @@ public final class Snapshots {
         LogRead whole = new LogRead(store, space, 0);
         long bytes = whole.snapshotBytes;
         if (LogTail.isWorthASnapshot(whole) || (isRequired && whole.changes > 0)) {
-            LogRead source =
-                    hasUnsent.test(space) ? whole : fromMemory(space, whole); // a client notes what the log has
+            /* The copy in memory may be ahead of the log that was read, by changes that a device has not sent yet. */
+            LogRead source = settings.isClient() ? whole : fromMemory(space, whole);
             if (isPutOff(space, Math.max(tail, whole.changeBytes))) { // the application has made a change meanwhile
                 return;
             }
-            beforeSnapshot.accept(space, whole);
-            List<byte[]> state = copies.stateOf(space, source, copy -> compact(space, copy));
+            UnsentPushes unsent = settings.isClient()
+                    ? UnsentPushes.of(settings, space, whole, confirmed.apply(space, whole.head.generation()))
+                    : null;
+            if (unsent != null && unsent.areMostOfTheLog() && hasUnsent.test(space)) {
+                return;
+            }
+            /* Events that were withdrawn since the read may count as confirmed by now, but the read has their refused content. */
+            if (settings.isClient() && new LogRead(store, space, whole.head.position()).hasReplacements()) {
+                return;
+            }
+            if (unsent == null) {
+                beforeSnapshot.accept(space, whole);
+            }
+            Consumer<Replica> compaction = copy -> compact(space, copy);
+            List<byte[]> state =
+                    unsent == null ? copies.stateOf(space, source, compaction) : unsent.snapshot(compaction);
             if (archive.snapshot(store, space, source.head, Entries.pack(state))) {
                 Takeovers.prune(store, space, whole.head.generation());
                 diagnostics.snapshots.increment();

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.snapshot;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.Withdrawal;
+import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.spaces.cache.Unconfirmed;
+import org.crdt4j.spaces.loaded.DeviceLog;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.runtime.Settings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes in the log of a device that its server lacks. A client can withdraw a single one only while it has them as they were made. So a
+ * snapshot has the state of the confirmed changes, and these pushes follow it.
+ */
+final class UnsentPushes {
+
+    private final Copies copies;
+    private final String space;
+    private final LogRead whole;
+    private final Withdrawal.Parts parts;
+
+    private UnsentPushes(Copies copies, String space, LogRead whole, Withdrawal.Parts parts) {
+        this.copies = copies;
+        this.space = space;
+        this.whole = whole;
+        this.parts = parts;
+    }
+
+    /** Returns those of a whole log; null if there are none, or if they are known only as a state or are not worth their size. */
+    static @Nullable UnsentPushes of(Settings settings, String space, LogRead whole, VersionVector confirmed) {
+        Withdrawal.Parts parts;
+        try (Replica reader = settings.replica(space).open()) {
+            parts = Withdrawal.of(reader)
+                    .divide(whole.messages(reader), confirmed)
+                    .orElse(null);
+        }
+        if (parts == null || parts.unsent().isEmpty()) {
+            return null;
+        }
+        Copies copies = new Copies(settings);
+        long bytes = Replay.size(parts.unsent());
+        return bytes <= DeviceLog.UNSENT_BYTES || Unconfirmed.isWorthKeeping(bytes, copies.stateOf(space, whole))
+                ? new UnsentPushes(copies, space, whole, parts)
+                : null;
+    }
+
+    /** Whether they are so much of the log that a snapshot would save little before they are sent. */
+    boolean areMostOfTheLog() {
+        return 2 * Replay.size(parts.unsent()) > whole.changeBytes;
+    }
+
+    /** Returns the content of a snapshot that keeps them. */
+    List<byte[]> snapshot(Consumer<Replica> compaction) {
+        List<byte[]> state = copies.stateOf(space, LogRead.ofState(space, whole.head, parts.confirmed()), compaction);
+        return Stream.concat(state.stream(), parts.unsent().stream()).toList();
+    }
+}
