@@ -260,9 +260,7 @@ public final class Policy<R extends Record> {
         List<List<String>> paths = List.of(List.of());
         for (String name : path.split("\\.", -1)) {
             Component component = policy.named(name);
-            RecordHistory.Entry entry = policy.history.of(name);
-            boolean usesLatestNames = policy.history.usesLatestNames(Place.documentsAt(document, paths));
-            List<String> names = usesLatestNames ? entry.latestNames() : entry.names();
+            List<String> names = component.storedNames();
             paths = paths.stream()
                     .flatMap(outer -> names.stream()
                             .map(inner -> Stream.concat(outer.stream(), Stream.of(inner))
