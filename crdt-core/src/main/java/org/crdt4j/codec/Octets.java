@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import org.crdt4j.platform.LittleEndian;
 
 /** Searches byte arrays, eight bytes at a time. */
 final class Octets {
@@ -14,26 +13,20 @@ final class Octets {
 
     /** Returns eight bytes as a number, the first one as the highest. */
     static long bigEndian(byte[] bytes, int at) {
-        return ByteBuffer.wrap(bytes).getLong(at);
+        return Long.reverseBytes(LittleEndian.get(bytes, at));
     }
 
     /** Stores a number in eight bytes, the highest one first. */
     static void putBigEndian(byte[] bytes, int at, long number) {
-        ByteBuffer.wrap(bytes).putLong(at, number);
-    }
-
-    /* The compiler removes the buffer. A search needs no particular order of the bytes. */
-    private static ByteBuffer longsOf(byte[] bytes) {
-        return ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
+        LittleEndian.set(bytes, at, Long.reverseBytes(number));
     }
 
     /** Returns whether all bytes from one position (inclusive) to another (exclusive) are ASCII. */
     static boolean areAscii(byte[] bytes, int from, int to) {
-        ByteBuffer longs = longsOf(bytes);
         long seen = 0;
         int at = from;
         for (; at <= to - Long.BYTES; at += Long.BYTES) {
-            seen |= longs.getLong(at);
+            seen |= LittleEndian.get(bytes, at);
         }
         for (; at < to; at++) {
             seen |= bytes[at];
@@ -43,11 +36,10 @@ final class Octets {
 
     /** Returns whether an array contains a given byte. */
     static boolean contain(byte[] bytes, int octet) {
-        ByteBuffer longs = longsOf(bytes);
         long wanted = ONES * octet;
         int at = 0;
         for (; at <= bytes.length - Long.BYTES; at += Long.BYTES) {
-            long difference = longs.getLong(at) ^ wanted;
+            long difference = LittleEndian.get(bytes, at) ^ wanted;
             if ((difference - ONES & ~difference & TOPS) != 0) {
                 return true;
             }

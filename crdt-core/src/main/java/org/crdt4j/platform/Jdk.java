@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.platform;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -69,5 +73,40 @@ final class Jdk {
 
     static <T> Stream<T> takeWhile(Stream<T> elements, Predicate<? super T> test) {
         return elements.takeWhile(test);
+    }
+
+    /** The view of bytes as longs. D8 refuses a direct call of a {@link VarHandle} below API 28, but takes that of a {@link MethodHandle}. */
+    static final class Longs {
+
+        private static final VarHandle VIEW =
+                MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+        private static final MethodHandle GET = VIEW.toMethodHandle(VarHandle.AccessMode.GET);
+        private static final MethodHandle SET = VIEW.toMethodHandle(VarHandle.AccessMode.SET);
+
+        private Longs() {}
+
+        static long get(byte[] bytes, int at) {
+            try {
+                return (long) GET.invokeExact(bytes, at);
+            } catch (Throwable failure) {
+                throw unchecked(failure);
+            }
+        }
+
+        static void set(byte[] bytes, int at, long number) {
+            try {
+                SET.invokeExact(bytes, at, number);
+            } catch (Throwable failure) {
+                throw unchecked(failure);
+            }
+        }
+
+        /* The view throws no checked exception. */
+        private static RuntimeException unchecked(Throwable failure) {
+            if (failure instanceof Error error) {
+                throw error;
+            }
+            return (RuntimeException) failure;
+        }
     }
 }

@@ -51,6 +51,18 @@ final class ReplacementsTest {
     }
 
     @Test
+    void eightBytesAreOneNumberAsInTheJdk() {
+        for (long number : random.longs(100).toArray()) {
+            byte[] jdk = new byte[10];
+            byte[] own = new byte[10];
+            LittleEndian.set(jdk, 1, number);
+            LittleEndian.setByBytes(own, 1, number);
+            assertArrayEquals(jdk, own);
+            assertEquals(number, LittleEndian.getByBytes(jdk, 1));
+        }
+    }
+
+    @Test
     void rangesAreComparedAsByTheJdk() {
         for (int round = 0; round < 2_000; round++) {
             int[] one = random.ints(2 + random.nextInt(4), -1, 1).toArray();
