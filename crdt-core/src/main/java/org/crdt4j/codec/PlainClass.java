@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.crdt4j.codec.kryo.PlainObjects;
+import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.Shrinking;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.platform.VirtualMachine;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,15 @@ record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firs
     static PlainClass of(Class<?> type, int id, @Nullable ClassHistory history) {
         if (VirtualMachine.isAndroid()) {
             Shrinking.checkRules(type);
+        }
+        if (RecordType.isDataClass(type)) {
+            Logger.named(Codec.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "The data class " + type.getName()
+                                    + " has a constructor without parameters, so register(Class, id)"
+                                    + " stores it as a plain class, which a Java record cannot read and which cannot get new parameters."
+                                    + " Use register<T>(id) of crdt-kotlin, or registerAsRecord, at all replicas");
         }
         if (history == null) {
             PlainObjects objects = PlainObjects.of(type, name -> name);

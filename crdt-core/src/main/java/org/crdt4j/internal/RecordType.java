@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import org.crdt4j.platform.PerClass;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,20 @@ import org.jspecify.annotations.Nullable;
  * Kotlin data class. The codec and documents know these classes only through this description. Immutable and thread-safe.
  */
 public final class RecordType {
+
+    private static final PerClass<Optional<KotlinMetadata>> METADATA = new PerClass<>() {
+        @Override
+        protected Optional<KotlinMetadata> computeValue(Class<?> type) {
+            return KotlinMetadata.ofDataClass(type);
+        }
+    };
+
+    private static final PerClass<RecordType> DESCRIPTIONS = new PerClass<>() {
+        @Override
+        protected RecordType computeValue(Class<?> type) {
+            return describe(type);
+        }
+    };
 
     private final Class<?> type;
     private final List<RecordPart> parts;
@@ -57,7 +73,9 @@ public final class RecordType {
 
     /** Returns whether a class is a Kotlin data class without {@code JvmRecord}. */
     public static boolean isDataClass(Class<?> type) {
-        return !isRecord(type) && KotlinMetadata.ofDataClass(type).isPresent();
+        return !isRecord(type)
+                && !type.getName().startsWith("java.")
+                && METADATA.get(type).isPresent();
     }
 
     /** Returns whether a class is a record or a data class. */
@@ -71,12 +89,16 @@ public final class RecordType {
      * @throws IllegalArgumentException if it is neither a record nor a data class, if it is not accessible, or if a shrinker has changed it
      */
     public static RecordType of(Class<?> type) {
+        return DESCRIPTIONS.get(type);
+    }
+
+    private static RecordType describe(Class<?> type) {
         if (isRecord(type)) {
             return JavaRecords.describe(type);
         }
         return DataClasses.describe(
                 type,
-                KotlinMetadata.ofDataClass(type)
+                METADATA.get(type)
                         .orElseThrow(() -> new IllegalArgumentException(
                                 type.getName() + " is neither a record nor a Kotlin data class. " + Shrinking.REMEDY)));
     }

@@ -9,7 +9,7 @@ import org.crdt4j.codec.Codec
  * Registers a data class, a record or an enum, so that its instances can be values. A data class is stored exactly as the Java record with
  * the same components is, also if all its parameters have defaults.
  *
- * @param id its number, at least [Codec.FIRST_ID]; the same at every replica, and never reused for another class
+ * @param id its number, at least `Codec.FIRST_ID`; the same at every replica, and never reused for another class
  * @param history the changes of a data class or a record since it was first stored
  * @throws IllegalArgumentException if the class is of another kind or does not match its history, or if the class or the number is already
  *   registered

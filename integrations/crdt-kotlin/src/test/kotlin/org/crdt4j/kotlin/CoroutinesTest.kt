@@ -151,6 +151,25 @@ class CoroutinesTest {
         }
     }
 
+    @Test
+    fun theStoreOfAFormerPlainClassOpens() = patiently {
+        val store = MemoryStore()
+        fun open(codec: Codec.Builder) = Spaces.builder("app").store(store).codec(codec.build()).open()
+        open(Codec.builder().register(Settings::class.java, 100)).use { spaces ->
+            spaces.load("home").edit { set<Settings>("presets").addAll(listOf(Settings(), Settings("dark"))) }
+        }
+        open(Codec.builder().register<Settings>(100)).use { spaces ->
+            spaces.load("home").edit {
+                set<Settings>("presets").remove(Settings())
+                set<Settings>("presets").add(Settings(volume = 0))
+            }
+        }
+
+        open(Codec.builder().register<Settings>(100)).use { spaces ->
+            assertEquals(setOf(Settings("dark"), Settings(volume = 0)), spaces.load("home").set<Settings>("presets").snapshot())
+        }
+    }
+
     private fun endpointWith(rule: UploadRule<String>) = Function { spaces: Spaces ->
         SpaceEndpoint.builder<String>(spaces, { token, _ -> Optional.of(token) }, { _, _ -> Access.WRITE }).rule(rule).build()
     }

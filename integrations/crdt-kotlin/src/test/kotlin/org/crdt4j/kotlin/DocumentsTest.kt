@@ -152,15 +152,15 @@ class DocumentsTest {
 
     @Test
     fun declaredChangesApply() {
-        val history = ClassHistory.start("city", "floor").renamed("city", "town").added("zip", "none").added("country", "IE")
+        val history = ClassHistory.start("city", "floor").added("country", "UK").renamed("city", "town").added("zip", "none")
         val newer = replica(2, Codec.builder().register<Relocated>(100, history).build())
         dublin.doc.write(Records.Address("Cork", 2))
         dublin.sendTo(newer)
-        assertEquals(Relocated("Cork", 2, "none"), newer.doc.read<Relocated>())
+        assertEquals(Relocated("Cork", 2, "none", "UK"), newer.doc.read<Relocated>())
 
         newer.doc.update<Relocated> { it.copy(town = "Bray", zip = null) }
         newer.sendTo(dublin)
-        assertEquals(Relocated("Bray", 2, null), newer.doc.read<Relocated>())
+        assertEquals(Relocated("Bray", 2, null, "UK"), newer.doc.read<Relocated>())
         assertEquals(Records.Address("Bray", 2), dublin.doc.read<Records.Address>())
     }
 
