@@ -48,6 +48,11 @@ public final class Cache<K, V extends Cached> {
 
     /** Where the values come from. */
     public interface Source<K, V> {
+        /** Waits until a key that has no value may be loaded. The result is closed after that load. */
+        default Subscription awaitTurn(K key) {
+            return () -> {};
+        }
+
 
         /**
          * Creates a value, before it takes memory. {@link #load} follows.
@@ -151,7 +156,7 @@ public final class Cache<K, V extends Cached> {
             } else if (before != null && !before.isStale() && before.tryHold()) {
                 return before;
             }
-            value = load(slot, before);
+            value = before == null ? loadInTurn(slot) : load(slot, before);
         } finally {
             if (slot.value == null) {
                 remove(slot);
@@ -159,6 +164,19 @@ public final class Cache<K, V extends Cached> {
             slot.lock.unlock();
         }
         return before == null ? value : announce(slot, before, value);
+    }
+
+    /* The turn comes first. A load that has one may wait for the oldest load, which therefore must not be waiting for a turn. */
+    private V loadInTurn(Slot slot) {
+        Subscription turn = source.awaitTurn(slot.key);
+        try {
+            if (isClosed) {
+                throw source.closed();
+            }
+            return load(slot, null);
+        } finally {
+            turn.close();
+        }
     }
 
     private V load(Slot slot, @Nullable V before) {

@@ -290,6 +290,13 @@ public final class LoadedSpaces {
     }
 
     private final class Loader implements Cache.Source<String, LoadedSpace> {
+        private final LoadTurns turns = new LoadTurns(store, settings.memory(), settings.patience());
+
+        @Override
+        public Subscription awaitTurn(String space) {
+            return turns.await(space);
+        }
+
 
         @Override
         public LoadedSpace create(String space) {

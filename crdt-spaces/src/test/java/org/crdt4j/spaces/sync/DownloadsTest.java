@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.IntStream;
+import org.crdt4j.faults.Line;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +128,30 @@ final class DownloadsTest {
         done(anns);
         assertEquals(25, ann.space(SPACE).list("photos").size());
         assertTrue(ann.cable().bytesDown.get() < 2_700_000, ann.cable().bytesDown + " bytes");
+    }
+
+    @Test
+    void differentLargeSpacesAreReadInTurn_andSmallOnesAtOnce() {
+        Server writer = devices.server(database);
+        List<String> large = List.of("a", "b", "c");
+        large.forEach(name -> addPhotos(writer.space(name), 3));
+        stored(writer.space("small"), writer.space("small").counter("n")::increment);
+        Server server = devices.server(database, builder -> builder.memory(1 << 20), limits -> limits);
+        Line line = server.process().line();
+        Line.Held first = line.holdAfter("read");
+        List<Device> readers = large.stream().map(name -> devices.device("reader of " + name, server)).toList();
+        List<CompletableFuture<Void>> all = IntStream.range(0, 3)
+                .mapToObj(index -> readers.get(index).space(large.get(index)).sync().synced())
+                .toList();
+        first.awaitArrival();
+        until(() -> line.calls("size") == 2);
+        assertEquals(1, line.calls("read"));
+
+        assertEquals(1, devices.device("ann", server).synced("small").counter("n").value());
+        assertTrue(all.stream().noneMatch(CompletableFuture::isDone));
+        first.resume();
+        all.forEach(each -> done(each));
+        assertEquals(3, readers.get(2).space("c").list("photos").size());
     }
 
     /* returns the bytes that have come */

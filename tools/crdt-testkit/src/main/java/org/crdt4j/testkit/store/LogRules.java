@@ -33,6 +33,7 @@ final class LogRules {
         rules.put("SnapshotsReplaceOnlyWhatTheyHave", LogRules::snapshotsReplaceOnlyWhatTheyHave);
         rules.put("DeletionBeginsAGeneration", LogRules::deletionBeginsAGeneration);
         rules.put("DeletionWithMarksNeedsTheHead", LogRules::deletionWithMarksNeedsTheHead);
+        rules.put("SizesAreUnknownOrNearlyRight", LogRules::sizesAreUnknownOrNearlyRight);
         rules.put("NamesAreText", LogRules::namesAreText);
         rules.put("BadNamesAreRefused", LogRules::badNamesAreRefused);
         rules.put("ReadersPassNoChange", LogRules::readersPassNoChange);
@@ -157,6 +158,14 @@ final class LogRules {
         t.holds("a head of another generation is refused", !t.store.delete("s", head, "other", Map.of()));
         t.holds("an unknown space has its own head", !t.store.delete("unknown", head, "other", Map.of()));
         t.holds("an unknown space can be deleted", t.store.delete("unknown", Head.NONE, "other", Map.of()));
+    }
+
+    private static void sizesAreUnknownOrNearlyRight(Trial t) throws FencedException {
+        t.store.snapshot("s", t.write("s", "a".repeat(90_000)), bytes("b".repeat(20_000)));
+        t.write("s", "c".repeat(20_000));
+        long size = t.store.size("s");
+        t.holds("the size is 0, or about that of the snapshot and the changes", size == 0 || (size > 30_000 && size < 50_000));
+        t.equal("an unknown space has no size", 0L, t.store.size("unknown"));
     }
 
     private static void namesAreText(Trial t) throws FencedException {
