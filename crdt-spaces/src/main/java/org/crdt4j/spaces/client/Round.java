@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,10 @@ final class Round {
     private byte[] part = {};
     private VersionVector lastEventsOfPart = VersionVector.empty();
     private boolean awaitsAnswer;
+
+    /* the futures that were waiting for an upload when the request was made */
+    private List<CompletableFuture<Void>> callers = List.of();
+
     private Frame.@Nullable State state;
     private @Nullable SyncReason explanation;
     private final Download changes;
@@ -127,6 +132,7 @@ final class Round {
 
     private void ask() {
         track.isOutdated = false;
+        callers = List.copyOf(track.waiting);
         part = track.parts.isEmpty() ? part : track.parts.element();
         SignedVersion signed = track.cursor.signed();
         client.spaces.use(track.space, loaded -> {
@@ -316,6 +322,8 @@ final class Round {
         }
         awaitsAnswer = false;
         attempt(() -> {
+            List<CompletableFuture<Void>> laterCallers = new ArrayList<>(track.waiting);
+            laterCallers.removeAll(callers);
             track.startOver();
             if (why == Frame.Why.LATER) {
                 broken();
@@ -323,7 +331,7 @@ final class Round {
                 HeldBlocks.discard(client, track);
             }
             switch (why) {
-                case NO_ACCESS -> deny();
+                case NO_ACCESS -> deny(laterCallers);
                 case DELETED -> restart(SpaceHost.Cause.DELETED, Reasons.DELETED);
                 case RESTORED -> restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
                 case TOO_MANY -> pause(Objects.requireNonNullElse(explanation, Reasons.TOO_MANY_SPACES));
@@ -334,13 +342,17 @@ final class Round {
     }
 
     /* What has never been at the server is the user's own. It stays, and is sent if access is granted. */
-    private void deny() {
+    private void deny(List<CompletableFuture<Void>> laterCallers) {
         if (!track.cursor.signed().version().isEmpty()) {
             client.tracks.drop(track, SpaceHost.Cause.REVOKED, Reasons.NO_ACCESS);
+            laterCallers.clear();
         }
-        track.isDenied = true;
-        track.isOutdated = false;
+        /* Access may have been granted between the request and a later call, so that call gets a request of its own. */
+        track.waiting.removeAll(laterCallers);
         track.fail(Reasons.NO_ACCESS);
+        track.waiting.addAll(laterCallers);
+        track.isDenied = true;
+        track.isOutdated = !laterCallers.isEmpty();
     }
 
     /* Those who only wait for the server's state go on waiting, unless changes were lost. */

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -284,6 +286,48 @@ final class ClientsTest {
 
         done(confirmed);
         assertEquals(Set.of("tea"), items(server.space("list")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallThatTheDeletionOfItsSpaceOvertakesFailsOnlyIfChangesWereLost(boolean hasUnsent) {
+        add(ann.space("list"), "milk");
+        Space list = ann.synced("list");
+        ann.goOffline("list");
+        if (hasUnsent) {
+            stored(list, () -> add(list, "tea"));
+        }
+        server.space("list").delete();
+        stored(server.space("list"), () -> add(server.space("list"), "bread"));
+        Line.Held deletion = ann.line().holdBefore("delete");
+        ann.goOnline();
+        deletion.awaitArrival();
+
+        CompletableFuture<Void> synced = list.sync().synced(); // the client takes the call only after the deletion
+        deletion.resume();
+
+        if (hasUnsent) {
+            assertEquals(SyncReason.Kind.DELETED, ReportsTest.kindOf(synced));
+        } else {
+            done(synced);
+            assertEquals(Set.of("bread"), items(list));
+        }
+    }
+
+    @Test
+    void aCallAfterAGrantDoesNotFailForADenialThatWasOnItsWay() {
+        devices.access.put("ann list", Access.NONE);
+        CompletableFuture<CompletableFuture<Void>> later = new CompletableFuture<>();
+        ann.cable().cutAt(frame -> {
+            if (frame instanceof Frame.Declined && !later.isDone()) {
+                devices.access.clear();
+                later.complete(ann.space("list").sync().synced());
+            }
+            return false;
+        });
+        ann.space("list").sync().status();
+
+        done(done(later));
     }
 
     @Test

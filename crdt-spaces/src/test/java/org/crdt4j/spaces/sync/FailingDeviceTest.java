@@ -152,7 +152,6 @@ final class FailingDeviceTest {
         private void checkAfterARestart(boolean isRevoked) {
             devices.access.put("bob job", isRevoked ? Access.NONE : Access.WRITE);
             Device again = devices.device(() -> "bob", new Cable(server.endpoint()), file);
-            var unused = again.space("job").sync().synced();
             again.await("job", isRevoked ? State.DENIED : State.STORED);
             List<Object> kept = new ArrayList<>();
             for (SetAsideWork work : again.spaces().sync().setAside()) {

@@ -287,7 +287,10 @@ final class InitialContentTest {
         assertEquals(Optional.empty(), strict.space("s").register("price").value());
 
         strict.space("s").initialize(tx -> tx.register("price").assign(1));
-        ann.await("s", State.STORED);
+        until(() -> {
+            ann.cable().fire(delay -> delay.toSeconds() < 5); // the pause after a refusal
+            return ann.status("s").state() == State.STORED;
+        });
         assertEquals(List.of("milk", "tea"), strict.space("s").list("list").snapshot());
     }
 

@@ -230,7 +230,8 @@ final class SetAsideTest {
         bobWorksOffline();
         SpaceSync sync = bob.space("job").sync();
         List<SyncReport> wrong = new CopyOnWriteArrayList<>();
-        /* The client waits for each frame that it sends, so this sees the status between its steps. */
+        devices.access.put("bob job", Access.NONE);
+        /* This looks at the status whenever a frame passes. */
         bob.cable().mend();
         bob.cable().cutAt(frame -> {
             for (SyncReport report : List.of(sync.report(), bob.spaces().sync().report())) {
@@ -240,7 +241,6 @@ final class SetAsideTest {
             }
             return false;
         });
-        devices.access.put("bob job", Access.NONE);
         until(() -> {
             bob.spaces().reconnect();
             return sync.status().state() == State.DENIED;

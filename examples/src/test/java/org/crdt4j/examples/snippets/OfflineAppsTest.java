@@ -159,7 +159,9 @@ final class OfflineAppsTest {
             work.discard();
         }
         // end
-        assertEquals(List.of("news, RESET", Set.of("free beer")), List.copyOf(screen));
+        assertEquals(
+                List.of("news, RESET", Set.of("free beer")),
+                screen.stream().filter(shown -> !(shown instanceof SyncStatus.State)).toList()); // that listener may be late
 
         // snippet: offline-reports
         ann.sync().onReport(report -> {
