@@ -53,7 +53,6 @@ public final class Cache<K, V extends Cached> {
             return () -> {};
         }
 
-
         /**
          * Creates a value, before it takes memory. {@link #load} follows.
          *

@@ -297,7 +297,6 @@ public final class LoadedSpaces {
             return turns.await(space);
         }
 
-
         @Override
         public LoadedSpace create(String space) {
             return new LoadedSpace(

@@ -9,18 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.stream.IntStream;
-import org.crdt4j.faults.Line;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.faults.Line;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -139,15 +139,19 @@ final class DownloadsTest {
         Server server = devices.server(database, builder -> builder.memory(1 << 20), limits -> limits);
         Line line = server.process().line();
         Line.Held first = line.holdAfter("read");
-        List<Device> readers = large.stream().map(name -> devices.device("reader of " + name, server)).toList();
+        List<Device> readers = large.stream()
+                .map(name -> devices.device("reader of " + name, server))
+                .toList();
         List<CompletableFuture<Void>> all = IntStream.range(0, 3)
-                .mapToObj(index -> readers.get(index).space(large.get(index)).sync().synced())
+                .mapToObj(index ->
+                        readers.get(index).space(large.get(index)).sync().synced())
                 .toList();
         first.awaitArrival();
         until(() -> line.calls("size") == 2);
         assertEquals(1, line.calls("read"));
 
-        assertEquals(1, devices.device("ann", server).synced("small").counter("n").value());
+        assertEquals(
+                1, devices.device("ann", server).synced("small").counter("n").value());
         assertTrue(all.stream().noneMatch(CompletableFuture::isDone));
         first.resume();
         all.forEach(each -> done(each));

@@ -161,7 +161,9 @@ final class OfflineAppsTest {
         // end
         assertEquals(
                 List.of("news, RESET", Set.of("free beer")),
-                screen.stream().filter(shown -> !(shown instanceof SyncStatus.State)).toList()); // that listener may be late
+                screen.stream()
+                        .filter(shown -> !(shown instanceof SyncStatus.State))
+                        .toList()); // that listener may be late
 
         // snippet: offline-reports
         ann.sync().onReport(report -> {

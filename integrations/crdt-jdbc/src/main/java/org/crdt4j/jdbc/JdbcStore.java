@@ -140,7 +140,7 @@ public final class JdbcStore implements Store {
 
     @Override
     public long size(String space) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         return query("read the size of a space", session -> Logs.size(session, space));
     }
 
@@ -185,8 +185,8 @@ public final class JdbcStore implements Store {
     @Override
     @SuppressWarnings("NullAway") // does not see the annotation of the values in the class file of the interface
     public boolean delete(String space, Head expected, String otherSpace, Map<String, byte @Nullable []> writes) {
-        Store.checkName(space);
-        Store.checkName(otherSpace);
+        Store.checkSpace(space);
+        Store.checkSpace(otherSpace);
         writes.keySet().forEach(Store::checkName);
         long tag = JdbcLease.RANDOM.nextLong();
         Session.Work<Boolean> deletion = session -> {

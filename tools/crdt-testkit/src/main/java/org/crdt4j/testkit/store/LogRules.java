@@ -164,7 +164,9 @@ final class LogRules {
         t.store.snapshot("s", t.write("s", "a".repeat(90_000)), bytes("b".repeat(20_000)));
         t.write("s", "c".repeat(20_000));
         long size = t.store.size("s");
-        t.holds("the size is 0, or about that of the snapshot and the changes", size == 0 || (size > 30_000 && size < 50_000));
+        t.holds(
+                "the size is 0, or about that of the snapshot and the changes",
+                size == 0 || (size > 30_000 && size < 50_000));
         t.equal("an unknown space has no size", 0L, t.store.size("unknown"));
     }
 
