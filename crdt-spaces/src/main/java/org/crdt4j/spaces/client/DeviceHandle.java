@@ -55,6 +55,7 @@ final class DeviceHandle implements DeviceSync {
     private void begin(Duration timeout, CompletableFuture<Void> result) {
         try {
             client.otherPrograms.check();
+            client.shelf.load(); // no notification tells that another program has discarded work
         } catch (RuntimeException failure) {
             fail(result, Reasons.ofDevice(failure, String.valueOf(failure.getMessage())));
             return;

@@ -316,6 +316,7 @@ final class Round {
         changes.save();
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     void declined(Frame.Why why) {
         if (!awaitsAnswer) {
             throw Rounds.outOfPlace();
@@ -342,6 +343,7 @@ final class Round {
     }
 
     /* What has never been at the server is the user's own. It stays, and is sent if access is granted. */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     private void deny(List<CompletableFuture<Void>> laterCallers) {
         if (!track.cursor.signed().version().isEmpty()) {
             client.tracks.drop(track, SpaceHost.Cause.REVOKED, Reasons.NO_ACCESS);

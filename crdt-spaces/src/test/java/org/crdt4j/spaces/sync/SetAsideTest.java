@@ -261,6 +261,17 @@ final class SetAsideTest {
     }
 
     @Test
+    void sendAllDoesNotFailForWorkThatAnotherProgramHasDiscarded() {
+        bobWorksOffline();
+        revoke();
+        Device other = devices.device(() -> "bob", new Cable(server.endpoint()), bob.store());
+        onlyWork(other, Kind.NO_ACCESS).discard();
+
+        done(bob.spaces().sync().sendAll(Duration.ofHours(1)));
+        assertFalse(bob.spaces().sync().report().status().hasUnsent());
+    }
+
+    @Test
     void workThatAwaitsAccessKeepsItsSpaceSynchronised() {
         bobWorksOffline();
         revoke();
