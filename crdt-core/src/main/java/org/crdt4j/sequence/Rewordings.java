@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Decides which new values of a list are missing items in other words. Values are compared by the words of their {@code toString}. Only a
@@ -17,9 +15,8 @@ import java.util.regex.Pattern;
  */
 final class Rewordings {
 
-    /* A word, unless it names a class or a component, as in Card[title=milk]. Each ideograph is a word. */
-    private static final Pattern WORD =
-            Pattern.compile("\\p{IsIdeographic}|[\\p{L}\\p{N}&&\\P{IsIdeographic}]++([=\\[{@])?");
+    /* A word before one of these characters names a class or a component, as in Card[title=milk], and does not count. */
+    private static final String AFTER_NAMES = "=[{@";
 
     /* Words that agree in so many letters count as equal, so that another ending is no other word. */
     private static final int STEM = 5;
@@ -77,17 +74,40 @@ final class Rewordings {
     private static List<Set<String>> wordsOfEach(List<?> values) {
         List<Set<String>> all = new ArrayList<>(values.size());
         for (Object value : values) {
-            Set<String> words = new HashSet<>();
-            Matcher next = WORD.matcher(String.valueOf(value).toLowerCase(Locale.ROOT));
-            while (next.find()) {
-                String word = next.group();
-                if (next.group(1) == null) {
-                    boolean hasEnding = word.length() > STEM && word.chars().allMatch(Character::isLetter);
-                    words.add(hasEnding ? word.substring(0, STEM) : word);
-                }
-            }
-            all.add(words);
+            all.add(wordsOf(String.valueOf(value).toLowerCase(Locale.ROOT)));
         }
         return all;
+    }
+
+    /* Each ideograph is a word. The regular expressions of older versions of Android do not know that property. */
+    private static Set<String> wordsOf(String text) {
+        Set<String> words = new HashSet<>();
+        int start = 0;
+        while (start < text.length()) {
+            int end = start;
+            while (end < text.length() && isInWord(text.codePointAt(end))) {
+                end = text.offsetByCodePoints(end, 1);
+            }
+            if (end == start) {
+                end = text.offsetByCodePoints(start, 1);
+                if (Character.isIdeographic(text.codePointAt(start))) {
+                    words.add(text.substring(start, end));
+                }
+            } else if (end == text.length() || AFTER_NAMES.indexOf(text.charAt(end)) < 0) {
+                String word = text.substring(start, end);
+                boolean hasEnding = word.length() > STEM && word.chars().allMatch(Character::isLetter);
+                words.add(hasEnding ? word.substring(0, STEM) : word);
+            }
+            start = end;
+        }
+        return words;
+    }
+
+    private static boolean isInWord(int codePoint) {
+        int type = Character.getType(codePoint);
+        return !Character.isIdeographic(codePoint)
+                && (Character.isLetterOrDigit(codePoint)
+                        || type == Character.LETTER_NUMBER
+                        || type == Character.OTHER_NUMBER);
     }
 }

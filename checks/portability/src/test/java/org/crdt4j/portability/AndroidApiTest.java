@@ -95,6 +95,7 @@ final class AndroidApiTest {
                                 + "Ljava.util.concurrent.CompletableFuture;",
                         "overload java.util.Arrays.equals([BII[BII)Z",
                         "methodReference java.lang.String.lines()Ljava.util.stream.Stream;",
+                        "pattern a regular expression with \\p{Is...}",
                         "lambda java.time.InstantSource",
                         "parameter java.lang.System$Logger",
                         "upcastToMissingType java.util.random.RandomGenerator",
@@ -136,6 +137,10 @@ final class AndroidApiTest {
 
         Function<String, Stream<String>> methodReference() {
             return String::lines;
+        }
+
+        boolean pattern(String text) {
+            return text.matches("\\p{IsLatin}");
         }
 
         Object lambda() {

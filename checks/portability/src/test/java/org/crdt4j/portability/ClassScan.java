@@ -88,6 +88,8 @@ final class ClassScan {
             type(type);
         } else if (constant instanceof Handle handle) {
             member(handle.getOwner(), handle.getName(), handle.getDesc());
+        } else if (constant instanceof String text && text.matches("(?s).*\\\\[pP]\\{Is.*")) {
+            report("a regular expression with \\p{Is...}");
         }
     }
 
