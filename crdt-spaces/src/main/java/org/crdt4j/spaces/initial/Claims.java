@@ -25,7 +25,7 @@ public record Claims(Store store, String space) {
     private static final int FORMAT = 1;
     private static final int MAX_ATTEMPTS = 10;
 
-    /* A claim whose content has not reached the log after this time was given up. */
+    /* After this time, content that has not reached the log counts as given up, unless the next claimant can store it too. */
     private static final long LIFE_MILLIS = 60_000;
 
     private record Claim(long millis, Event event) {
@@ -37,6 +37,12 @@ public record Claims(Store store, String space) {
             }
             return new Claim(
                     in.number(), new Event(new ReplicaId(in.number(), in.count(Integer.MAX_VALUE)), in.rest()));
+        }
+
+        /* The first claimant may still commit, however late. The same event is applied once, whereas another would double the content. */
+        boolean holdsAgainst(Event wanted, long nowMillis) {
+            boolean isStoredByBoth = event.message().length > 0 && wanted.message().length > 0;
+            return isStoredByBoth || Math.abs(nowMillis - millis) < LIFE_MILLIS;
         }
 
         byte[] toBytes() {
@@ -62,7 +68,7 @@ public record Claims(Store store, String space) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             byte[] present = store.mark(space, name);
             Claim first = present == null ? null : Claim.of(present);
-            if (first != null && Math.abs(nowMillis - first.millis) < LIFE_MILLIS) {
+            if (first != null && first.holdsAgainst(wanted, nowMillis)) {
                 return first.event;
             } else if (store.mark(space, generation, name, present, mark)) {
                 return wanted;

@@ -5,8 +5,10 @@ import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
+import org.crdt4j.faults.Processes;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
@@ -192,6 +195,30 @@ final class InitialContentTest {
             done(racing);
             here.refresh();
             assertEquals(1, here.list("ids").size());
+        }
+    }
+
+    @Test
+    void aServerThatCommitsLongAfterItsClaimDoublesNothing() {
+        try (Processes processes = new Processes(new MemoryStore())) {
+            Processes.Running paused = processes.start();
+            Space here = paused.space("s");
+            Line.Held commit = paused.line().holdCommitOfChanges();
+            CompletableFuture<Void> late =
+                    here.confirm(() -> here.initialize(tx -> tx.list("list").add("first")));
+            commit.awaitArrival();
+            Store.Mark claim = processes.store.marks("s", "initial/", "", 1).get(0);
+            byte[] old = claim.value().clone();
+            Arrays.fill(old, 1, 1 + Long.BYTES, (byte) 0); // the time of the claim
+            assertTrue(processes.store.mark("s", 0, claim.name(), claim.value(), Map.of(claim.name(), old)));
+
+            Space there = processes.start().space("s");
+            done(there.confirm(() -> there.initialize(tx -> tx.list("list").add("second"))));
+            commit.resume();
+            done(late);
+
+            assertEquals(
+                    List.of("first"), processes.start().space("s").list("list").snapshot());
         }
     }
 
