@@ -37,11 +37,16 @@ public final class Unconfirmed {
      *
      * @param number the number of the last change, for {@link #confirm}
      * @param runs in the order in which they are to be applied
+     * @param authors all who have made these changes, also those whose events were folded into a run without an author
      * @param lastOrigin the identity of the last local event among them; null if there is none
      * @param lastEvent the number of that event
      */
     public record Batch(
-            long number, List<Run> runs, @Nullable ReplicaId lastOrigin, long lastEvent) {
+            long number,
+            List<Run> runs,
+            Set<String> authors,
+            @Nullable ReplicaId lastOrigin,
+            long lastEvent) {
 
         public boolean hasLocalEvents() {
             return lastOrigin != null;
@@ -56,7 +61,12 @@ public final class Unconfirmed {
     public record Run(@Nullable String author, List<byte[]> messages) {}
 
     /* The origin and the last event are those of local events. The origin is null for changes of other replicas, which are never folded. */
-    private record Change(@Nullable ReplicaId origin, long lastEvent, Run run) {}
+    private record Change(@Nullable ReplicaId origin, long lastEvent, Run run, Set<String> authors) {
+
+        Change(@Nullable ReplicaId origin, long lastEvent, Run run) {
+            this(origin, lastEvent, run, run.author == null ? Set.of() : Set.of(run.author));
+        }
+    }
 
     private record Numbered(long number, Change change) {}
 
@@ -254,14 +264,16 @@ public final class Unconfirmed {
                 add(change);
             }
             Set<@Nullable String> authors = new HashSet<>();
+            Set<String> users = new HashSet<>();
             for (Numbered each : changes) {
                 if (each.change.origin != null) {
                     authors.add(each.change.run.author);
+                    users.addAll(each.change.authors);
                 }
             }
             if (changes.removeIf(each -> each.change.origin != null)) {
                 String author = authors.size() == 1 ? authors.iterator().next() : null;
-                add(new Change(identity, lastEvent, new Run(author, messages)));
+                add(new Change(identity, lastEvent, new Run(author, messages), users));
             }
             long size = count();
             setSize(size, foldBytes + 2 * size);
@@ -307,6 +319,7 @@ public final class Unconfirmed {
             return null;
         }
         List<Run> runs = new ArrayList<>(1);
+        Set<String> authors = new HashSet<>();
         Change local = null;
         for (Numbered each : changes) {
             Run run = each.change.run;
@@ -314,11 +327,12 @@ public final class Unconfirmed {
                 runs.add(new Run(run.author, new ArrayList<>()));
             }
             runs.get(runs.size() - 1).messages.addAll(run.messages);
+            authors.addAll(each.change.authors);
             local = each.change.origin == null ? local : each.change;
         }
         return local == null
-                ? new Batch(lastNumber, runs, null, 0)
-                : new Batch(lastNumber, runs, local.origin, local.lastEvent);
+                ? new Batch(lastNumber, runs, authors, null, 0)
+                : new Batch(lastNumber, runs, authors, local.origin, local.lastEvent);
     }
 
     /** Completes the futures of a batch that was {@linkplain #remove removed} because the log has it. */

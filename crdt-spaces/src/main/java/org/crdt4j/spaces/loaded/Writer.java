@@ -281,11 +281,7 @@ public final class Writer implements Runnable {
         }
         commit.packed.add(new Packed(loaded, batch, bytes));
         Map<String, byte[]> marks = loaded.beginCommit(batch);
-        for (Unconfirmed.Run run : batch.runs()) {
-            if (run.author() != null) {
-                authorMarks.addTo(marks, loaded.name(), run.author());
-            }
-        }
+        batch.authors().forEach(author -> authorMarks.addTo(marks, loaded.name(), author));
         commit.appends.put(
                 loaded.name(),
                 new Store.Append(loaded.name(), loaded.generation().number(), changes, marks));
