@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
@@ -50,23 +51,25 @@ public final class Seats {
     }
 
     /**
-     * Starts a follower in the store, and records from now on which users change its spaces.
+     * A space that has changed.
      *
-     * @param handler gets the name of a space, and the users who have changed it since the last call that returned. A seat that it takes has
-     *     their changes
+     * @param head of its log before the call. A seat that is taken now has at least that, and the changes of the authors
+     * @param authors the users who have changed it since the last call that returned
      */
-    public QuietFollower follow(QuietFollower.Plan plan, BiConsumer<String, Set<String>> handler) {
+    @InternalApi
+    public record Changed(String space, Store.Head head, Set<String> authors) {}
+
+    /** Starts a follower in the store, and records from now on which users change its spaces. */
+    public QuietFollower follow(QuietFollower.Plan plan, Consumer<Changed> handler) {
         authorMarks.keepFor(plan.prefix());
         return host.store().follow(plan, space -> {
             Store store = host.store();
             List<Store.Mark> marks = AuthorMarks.read(store, space);
             Set<String> authors = new TreeSet<>();
             marks.forEach(mark -> authors.add(AuthorMarks.authorOf(mark)));
-            handler.accept(space, Collections.unmodifiableSet(authors));
-            if (!marks.isEmpty()) {
-                Store.Head head = store.heads(Collections.singleton(space)).getOrDefault(space, Store.Head.NONE);
-                marks.forEach(mark -> AuthorMarks.delete(store, head.generation(), mark));
-            }
+            Store.Head head = store.heads(Collections.singleton(space)).getOrDefault(space, Store.Head.NONE);
+            handler.accept(new Changed(space, head, Collections.unmodifiableSet(authors)));
+            marks.forEach(mark -> AuthorMarks.delete(store, head.generation(), mark));
         });
     }
 

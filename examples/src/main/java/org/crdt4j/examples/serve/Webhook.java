@@ -59,6 +59,7 @@ final class Webhook {
 
     void report(YChangedDocument changed) {
         Map<String, Object> details = new LinkedHashMap<>();
+        details.put("version", changed.version());
         details.put("deleted", changed.isDeleted());
         details.put("authors", changed.authors());
         details.put("content", DocumentJson.fieldsOf(changed.content()));

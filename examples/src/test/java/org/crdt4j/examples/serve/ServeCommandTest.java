@@ -173,6 +173,7 @@ final class ServeCommandTest {
                 "--quiet=0.2",
                 "--max-document=8K");
         assertEquals(404, status("GET", NOTES));
+        long version;
         try (Page ann = new Page(port, "/team/n%C3%B6tes?token=ann");
                 Page bob = new Page(port, "/team/n%C3%B6tes?token=bob")) {
             assertEquals(
@@ -182,6 +183,7 @@ final class ServeCommandTest {
             JsonNode change = awaitChange("authors", "[\"ann\"]");
             assertEquals("team/nötes", change.path("document").asText());
             assertEquals(edited, change.path("content"));
+            version = change.path("version").asLong();
             assertEquals(edited, json.readTree(call("GET", NOTES, SECRET).body()));
             YDocument copy = new YDocument();
             copy.apply(call("GET", NOTES + "&format=update", SECRET).body());
@@ -197,7 +199,9 @@ final class ServeCommandTest {
             assertEquals(204, status("DELETE", NOTES));
             assertEquals(4410, ann.closeCode.get());
         }
-        assertEquals("{}", awaitChange("deleted", "true").path("content").toString());
+        JsonNode deletion = awaitChange("deleted", "true");
+        assertEquals("{}", deletion.path("content").toString());
+        assertTrue(0 < version && version < deletion.path("version").asLong(), version + " before " + deletion);
         assertEquals(404, status("GET", NOTES));
     }
 
@@ -215,6 +219,9 @@ final class ServeCommandTest {
         }
         assertEquals(405, status("PUT", NOTES));
         assertEquals(400, status("DELETE", "/api/document"));
+        String tooLong = new String(
+                call("GET", "/api/document?name=" + "n".repeat(297), SECRET).body(), UTF_8);
+        assertTrue(tooLong.contains("at most 296 characters, but this has 297"), tooLong);
         assertEquals(400, status("DELETE", "/api/document?name=%0A"));
         assertEquals(400, status("POST", "/api/access-changed?name="));
         assertEquals(400, status("GET", NOTES + "&format=html"));

@@ -2,6 +2,7 @@
 package org.crdt4j.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
@@ -153,13 +154,17 @@ final class YServerHooksTest {
         assertEquals(Set.of("other by dan", "notes by ann", "notes by bob"), Set.copyOf(heard));
 
         heard.clear();
+        long first = last.get("notes").version();
         js.run("carol.type('?'), await carol.saved()");
         await(() -> !heard.isEmpty());
         awaitCalls(dublin);
         assertEquals(Set.of("notes by carol"), Set.copyOf(heard));
 
+        long second = last.get("notes").version();
         spaces.space("doc/notes").delete();
         await(() -> last.get("notes").isDeleted());
+        long third = last.get("notes").version();
+        assertTrue(first < second && second < third, first + ", " + second + ", " + third);
     }
 
     @Test

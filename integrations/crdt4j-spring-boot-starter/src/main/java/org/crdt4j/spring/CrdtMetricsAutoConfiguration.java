@@ -7,6 +7,7 @@ import org.crdt4j.net.metrics.MicrometerMetrics;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -40,5 +41,12 @@ class CrdtMetricsAutoConfiguration {
     @ConditionalOnBean(SpaceFollowers.class)
     MeterBinder crdt4jFollowerMetrics(SpaceFollowers followers) {
         return new FollowerMeters(followers);
+    }
+
+    /* The classes of editors are optional, so no signature here may name them. */
+    @Bean
+    @ConditionalOnBean(type = "org.crdt4j.yjs.endpoint.YEditors")
+    MeterBinder crdt4jEditorMetrics(BeanFactory beans) {
+        return new EditorMeters(beans);
     }
 }

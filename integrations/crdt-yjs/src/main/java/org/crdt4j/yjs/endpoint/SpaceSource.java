@@ -5,7 +5,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -62,15 +61,19 @@ final class SpaceSource implements DocumentSource {
         if (onChanged != null) {
             follower = seats.follow(
                     new QuietFollower.Plan("editors:" + prefix, prefix, hooks.quiet, hooks.longestWait, TAKEOVER),
-                    (space, authors) -> report(space.substring(prefix.length()), authors, onChanged));
+                    changed -> report(changed, onChanged));
         }
     }
 
-    private void report(String name, Set<String> authors, Consumer<? super YChangedDocument> hook) {
+    /* The copy may be ahead of the head. A further call then follows, so the highest version always has the last content. */
+    private void report(Seats.Changed changed, Consumer<? super YChangedDocument> hook) {
+        String name = changed.space().substring(prefix.length());
         if (!name.isEmpty()) {
             YDocument copy = new YDocument();
             stored(name).ifPresent(copy::apply);
-            hook.accept(new YChangedDocument(name, copy, authors));
+            long version = ((long) changed.head().generation() << Integer.SIZE)
+                    + changed.head().position();
+            hook.accept(new YChangedDocument(name, version, copy, changed.authors()));
         }
     }
 

@@ -8,12 +8,14 @@ import org.crdt4j.yjs.YDocument;
 public final class YChangedDocument {
 
     private final String name;
+    private final long version;
     private final YDocument content;
     private final boolean isDeleted;
     private final Set<String> authors;
 
-    YChangedDocument(String name, YDocument content, Set<String> authors) {
+    YChangedDocument(String name, long version, YDocument content, Set<String> authors) {
         this.name = name;
+        this.version = version;
         this.content = content;
         this.isDeleted = FirstContent.isUnwritten(content);
         this.authors = authors;
@@ -22,6 +24,15 @@ public final class YChangedDocument {
     /** {@return the name that pages give to their provider} */
     public String name() {
         return name;
+    }
+
+    /**
+     * {@return a number that grows with each stored change of the document, also with its deletion} Keep it with your copy, and ignore a call
+     * with a lower one: a write that has timed out may still arrive after that of the next call. It goes back only with the database of the
+     * documents, as after a restore.
+     */
+    public long version() {
+        return version;
     }
 
     /** {@return a copy of the document as it is stored} Changing the copy has no effect. */

@@ -131,6 +131,12 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         return hooks.openDocuments();
     }
 
+    /** {@return whether there is a hook {@code onChanged}} */
+    @InternalApi
+    public boolean reportsChanges() {
+        return source.follower().isPresent();
+    }
+
     /** {@return how many documents wait for the hook {@code onChanged}, if there is one} This asks the store. */
     @InternalApi
     public Optional<QuietFollower.Backlog> unreportedChanges() {
@@ -216,8 +222,12 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         if (document.isEmpty()) {
             throw new IllegalArgumentException("the name of a document is empty");
         }
-        Store.checkSpace(prefix + document);
-        return document;
+        int longest = Store.MAX_SPACE_LENGTH - prefix.length();
+        if (document.length() > longest) {
+            throw new IllegalArgumentException(
+                    "the name of a document has at most " + longest + " characters, but this has " + document.length());
+        }
+        return Store.checkSpace(document);
     }
 
     boolean isName(String document) {

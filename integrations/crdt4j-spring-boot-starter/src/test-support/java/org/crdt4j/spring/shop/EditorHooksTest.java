@@ -3,7 +3,9 @@ package org.crdt4j.spring.shop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +143,13 @@ final class EditorHooksTest {
                     assertFalse(Thread.interrupted(), "the edit has not reached the table");
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
                 }
+            }
+
+            MeterRegistry meters = application.getBean(MeterRegistry.class);
+            for (String figure : List.of("waiting", "failing", "delay")) {
+                double value =
+                        meters.get("crdt4j.editors.changes." + figure).gauge().value();
+                assertTrue(value >= 0, figure + " is " + value);
             }
 
             BlockingQueue<String> heard = application.getBean(Wiki.class).heard;
