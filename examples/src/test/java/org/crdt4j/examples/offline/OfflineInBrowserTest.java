@@ -28,7 +28,7 @@ final class OfflineInBrowserTest {
                 FamilyPage page = new FamilyPage(family, 0);
                 Chromium opened = new Chromium(profile)) {
             window = opened;
-            window.size(1000, 496, false);
+            window.size(1000, 628, false);
             window.open(page.url());
             await("#Bob .family li span", "Milk");
             add("Bob", "Bread");
