@@ -134,6 +134,28 @@ final class ReadingWorkTest {
     }
 
     @Test
+    void countersOfARefusedChangeShowOnlyItsAmounts() {
+        Server strict = devices.server(
+                new MemoryStore(),
+                settings -> settings,
+                endpoint -> endpoint.rule((user, upload) ->
+                        upload.names().contains("forbidden") ? Verdict.refuse("it is forbidden") : Verdict.accept()));
+        Device cy = devices.device("cy", strict);
+        send(cy, job -> count(job, 20));
+        Space job = cy.space("job");
+        cy.goOffline("job");
+        count(job, 1);
+        job.update(tx -> {
+            count(tx, 3);
+            tx.set("forbidden").add("x");
+        });
+        cy.goOnline();
+
+        assertCounts(21, cy.synced("job"));
+        assertCounts(3, job.sync().setAside().get(0).read());
+    }
+
+    @Test
     void aCounterThatWasResetShowsWhatWasCountedSince() {
         send(ann, job -> job.counter("hours").increment(100));
         send(bob, job -> job.counter("hours").increment(20));
