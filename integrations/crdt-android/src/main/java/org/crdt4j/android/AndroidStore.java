@@ -86,21 +86,26 @@ public final class AndroidStore implements Store {
 
     @Override
     public Log read(String space, long after) {
-        return database.use(() -> logs.read(Store.checkName(space), after));
+        return database.use(() -> logs.read(Store.checkSpace(space), after));
+    }
+
+    @Override
+    public long size(String space) {
+        return database.use(() -> logs.size(Store.checkSpace(space)));
     }
 
     @Override
     public Map<String, Head> heads(Collection<String> spaces) {
         return database.use(() -> {
             Map<String, Head> heads = new HashMap<>();
-            spaces.forEach(space -> heads.put(space, logs.head(Store.checkName(space))));
+            spaces.forEach(space -> heads.put(space, logs.head(Store.checkSpace(space))));
             return heads;
         });
     }
 
     @Override
     public List<String> list(String prefix, String after, int limit) {
-        return database.use(() -> logs.list(Names.bound(prefix), Names.bound(after), Names.limit(limit)));
+        return database.use(() -> logs.list(Names.spaceBound(prefix), Names.spaceBound(after), Names.limit(limit)));
     }
 
     @Override
@@ -110,7 +115,7 @@ public final class AndroidStore implements Store {
 
     @Override
     public boolean snapshot(String space, Head head, byte[] data) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         return database.write(() -> {
             boolean isSaved = logs.snapshot(space, head, data);
             Schema.shrink(database);
@@ -120,20 +125,39 @@ public final class AndroidStore implements Store {
 
     @Override
     public Head delete(String space) {
-        Store.checkName(space);
-        Head head = database.write(() -> {
-            marks.deleteAll(space);
-            Head next = logs.delete(space, random.nextLong());
-            Schema.shrink(database);
-            return next;
-        });
+        Store.checkSpace(space);
+        Head head = database.write(() -> beginGeneration(space));
         listeners.forEach(listener -> listener.changed(space, head.tag(), 0));
         return head;
     }
 
     @Override
+    @SuppressWarnings("NullAway") // does not see in the class file of the interface that values may be null
+    public boolean delete(String space, Head expected, String otherSpace, Map<String, byte @Nullable []> writes) {
+        Store.checkSpace(space);
+        Store.checkSpace(otherSpace);
+        writes.keySet().forEach(Store::checkName);
+        Optional<Head> deleted = database.write(() -> {
+            if (!logs.head(space).equals(expected)) {
+                return Optional.empty();
+            }
+            writes.forEach((name, value) -> marks.set(otherSpace, name, value));
+            return Optional.of(beginGeneration(space));
+        });
+        deleted.ifPresent(head -> listeners.forEach(listener -> listener.changed(space, head.tag(), 0)));
+        return deleted.isPresent();
+    }
+
+    private Head beginGeneration(String space) {
+        marks.deleteAll(space);
+        Head head = logs.delete(space, random.nextLong());
+        Schema.shrink(database);
+        return head;
+    }
+
+    @Override
     public byte @Nullable [] mark(String space, String name) {
-        return database.<byte @Nullable []>use(() -> marks.get(Store.checkName(space), Store.checkName(name)));
+        return database.<byte @Nullable []>use(() -> marks.get(Store.checkSpace(space), Store.checkName(name)));
     }
 
     @Override
@@ -144,7 +168,7 @@ public final class AndroidStore implements Store {
             String name,
             byte @Nullable [] expected,
             Map<String, byte @Nullable []> writes) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         Store.checkName(name);
         writes.keySet().forEach(Store::checkName);
         return database.write(() -> {
@@ -160,17 +184,17 @@ public final class AndroidStore implements Store {
     @Override
     public List<Mark> marks(String space, String prefix, String after, int limit) {
         return database.use(() ->
-                marks.withPrefix(Store.checkName(space), Names.bound(prefix), Names.bound(after), Names.limit(limit)));
+                marks.withPrefix(Store.checkSpace(space), Names.bound(prefix), Names.bound(after), Names.limit(limit)));
     }
 
     @Override
     public List<Mark> marksNamed(String name, String afterSpace, int limit) {
-        return database.use(() -> marks.named(Store.checkName(name), Names.bound(afterSpace), Names.limit(limit)));
+        return database.use(() -> marks.named(Store.checkName(name), Names.spaceBound(afterSpace), Names.limit(limit)));
     }
 
     @Override
     public void signal(String space, byte[] data) {
-        Store.checkName(space);
+        Store.checkSpace(space);
         if (data.length > MAX_SIGNAL_BYTES) {
             throw new IllegalArgumentException(
                     "a signal has at most " + MAX_SIGNAL_BYTES + " bytes, not " + data.length);

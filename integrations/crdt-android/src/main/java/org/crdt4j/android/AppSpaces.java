@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.android;
 
+import static org.crdt4j.android.Futures.THREADS;
+
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.crdt4j.replica.Subscription;
-import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -21,13 +20,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Keep one instance for each file, for example in your {@code Application}. Futures complete on a thread of the library. Thread-safe.
  */
 public final class AppSpaces {
-
-    /* Each task has a thread, so code of the application that blocks delays no other. */
-    private static final Executor THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "crdt4j-android");
-        thread.setDaemon(true);
-        return thread;
-    });
 
     /** The time from one opening of the spaces to their closing. */
     private static final class Period {
@@ -59,42 +51,20 @@ public final class AppSpaces {
     }
 
     /**
-     * Reads a space from the device into memory, and keeps it there until the result is closed. It does not wait for the server.
-     *
-     * @return a future that fails if the spaces cannot be opened or the space cannot be read. If you cancel it, the result is closed for you
+     * Begins to read a space from the device into memory, and keeps it there until the result is closed. The result is there at once, so that a
+     * caller who stops waiting can always close it.
      */
-    public CompletableFuture<OpenSpace> load(String name) {
+    public OpenSpace open(String name) {
         Store.checkName(Objects.requireNonNull(name, "name"));
-        CompletableFuture<OpenSpace> result = new CompletableFuture<>();
         Period period = enter();
-        var unused = period.opened
-                .thenApplyAsync(spaces -> keepLoaded(period, spaces, name), THREADS)
-                .whenCompleteAsync(
-                        (open, failure) -> {
-                            if (failure != null) {
-                                leave(period);
-                                result.completeExceptionally(causeOf(failure));
-                            } else if (!result.complete(open)) {
-                                open.close();
-                            }
-                        },
-                        THREADS);
-        return result;
-    }
-
-    private OpenSpace keepLoaded(Period period, Spaces spaces, String name) {
-        Space space = spaces.space(name);
-        Subscription listener = space.onChange("", change -> {}); // a space with a listener is never unloaded
-        return new OpenSpace(
-                spaces,
-                space,
-                () -> THREADS.execute(() -> {
-                    try {
-                        listener.close();
-                    } finally {
-                        leave(period);
-                    }
-                }));
+        /* A space with a listener is loaded, and is never unloaded. */
+        CompletableFuture<Subscription> listening =
+                period.opened.thenApplyAsync(spaces -> spaces.space(name).onChange("", change -> {}), THREADS);
+        CompletableFuture<Spaces> loaded = listening.thenCompose(listener -> period.opened);
+        return new OpenSpace(name, loaded, () -> {
+            var unused =
+                    listening.thenAcceptAsync(Subscription::close, THREADS).handle((done, failure) -> leave(period));
+        });
     }
 
     /**
@@ -113,7 +83,7 @@ public final class AppSpaces {
         CompletableFuture<Void> sent =
                 period.opened.thenComposeAsync(spaces -> spaces.sync().sendAll(timeout), THREADS);
         CompletableFuture<Void> result = new CompletableFuture<>();
-        forward(
+        Futures.forward(
                 CompletableFuture.anyOf(sent, result) // the result is first only if the caller has cancelled it
                         .handle((done, failure) -> leave(period))
                         .thenCompose(isLast -> isLast ? period.closed : sent)
@@ -126,25 +96,21 @@ public final class AppSpaces {
      * Returns a future that completes when the spaces have no user and are closed, for example to delete the file after a logout. It fails like
      * {@link Spaces#close}.
      */
-    public CompletableFuture<Void> whenClosed() {
-        CompletableFuture<Void> result = new CompletableFuture<>();
-        forward(lastClosing(), result);
-        return result;
-    }
-
-    private synchronized CompletableFuture<Void> lastClosing() {
-        return latest == null ? CompletableFuture.completedFuture(null) : latest.closed;
+    public synchronized CompletableFuture<Void> whenClosed() {
+        return latest == null ? CompletableFuture.completedFuture(null) : Futures.copyOf(latest.closed);
     }
 
     private synchronized Period enter() {
-        if (latest == null || latest.users == 0) { // the file is free only when the last closing has ended
-            latest = new Period(lastClosing().handleAsync((closed, failure) -> open(), THREADS));
+        if (latest == null || latest.opened.isCompletedExceptionally()) {
+            latest = new Period(CompletableFuture.supplyAsync(this::openSpaces, THREADS));
+        } else if (latest.users == 0) { // the file is free only when the closing has ended
+            latest = new Period(latest.closed.handleAsync((closed, failure) -> openSpaces(), THREADS));
         }
         latest.users++;
         return latest;
     }
 
-    private Spaces open() {
+    private Spaces openSpaces() {
         return Objects.requireNonNull(opening.get(), "the supplier of the spaces has returned null");
     }
 
@@ -153,31 +119,10 @@ public final class AppSpaces {
         if (--period.users > 0) {
             return false;
         }
-        forward(period.opened.handleAsync((spaces, failure) -> close(spaces), THREADS), period.closed);
+        CompletableFuture<Void> closing = period.opened
+                .handle((spaces, failure) -> Optional.ofNullable(spaces))
+                .thenAcceptAsync(opened -> opened.ifPresent(Spaces::close), THREADS);
+        Futures.forward(closing, period.closed);
         return true;
-    }
-
-    private static boolean close(@Nullable Spaces spaces) {
-        if (spaces != null) {
-            spaces.close();
-        }
-        return true;
-    }
-
-    private static void forward(CompletableFuture<?> source, CompletableFuture<Void> target) {
-        var unused = source.whenCompleteAsync(
-                (done, failure) -> {
-                    if (failure == null) {
-                        target.complete(null);
-                    } else {
-                        target.completeExceptionally(causeOf(failure));
-                    }
-                },
-                THREADS);
-    }
-
-    private static Throwable causeOf(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return failure instanceof CompletionException && cause != null ? cause : failure;
     }
 }

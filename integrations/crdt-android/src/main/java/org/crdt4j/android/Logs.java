@@ -47,6 +47,12 @@ final class Logs {
         return new Log(head(space), snapshot.isEmpty() ? null : snapshot.get(0), entries);
     }
 
+    long size(String space) {
+        String sum = "select sum(" + Values.LENGTH + ") from ";
+        return database.number(sum + "snapshot where space = ?", space)
+                + database.number(sum + "change where space = ?", space);
+    }
+
     List<String> list(String prefix, String after, int limit) {
         return database.query(
                 "select space from space where space >= ? and space < ? and space > ? and pos > 0 order by space limit ?",

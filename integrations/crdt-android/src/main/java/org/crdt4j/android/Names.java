@@ -15,6 +15,11 @@ final class Names {
         return name.isEmpty() ? name : Store.checkName(name);
     }
 
+    /** Returns the name of a space, which may be empty here. */
+    static String spaceBound(String space) {
+        return space.isEmpty() ? space : Store.checkSpace(space);
+    }
+
     /** Returns bytes that follow all names with a prefix, and precede all later names. No character has the byte 255. */
     static byte[] endOf(String prefix) {
         byte[] start = prefix.getBytes(StandardCharsets.UTF_8);

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Values {
 
+    /** The length of the value of a row, in SQL. */
+    static final String LENGTH = "ifnull(length(data), (select total from part where id = parts and start = 0))";
+
     private static final int LARGEST_IN_ROW = 32 << 10;
     private static final int PART_BYTES = 256 << 10;
 

@@ -59,8 +59,8 @@ final class AppSpacesTest {
 
     private void writeOffline() {
         cable.cut();
-        try (OpenSpace open = done(app.load("list"))) {
-            open.space().counter("n").increment();
+        try (OpenSpace open = app.open("list")) {
+            done(open.space()).counter("n").increment();
         }
         done(app.whenClosed());
     }
@@ -71,13 +71,16 @@ final class AppSpacesTest {
 
     @Test
     void users_shareOneOpening_untilTheLastHasLeft() {
-        OpenSpace first = done(app.load("a"));
-        try (OpenSpace second = done(app.load("b"))) {
-            assertSame(first.spaces(), second.spaces());
+        OpenSpace first = app.open("a");
+        try (OpenSpace second = app.open("b")) {
+            assertSame(done(first.spaces()), done(second.spaces()));
             first.close();
             first.close();
-            until(() -> second.spaces().stats().loaded() == 1);
-            done(second.space().sync().confirm(() -> second.space().counter("n").increment()));
+            assertThrows(IllegalStateException.class, first::space);
+            until(() -> done(second.spaces()).stats().loaded() == 1);
+            done(done(second.space())
+                    .sync()
+                    .confirm(() -> done(second.space()).counter("n").increment()));
             assertFalse(app.whenClosed().isDone());
         }
         assertEquals(1, openings.size());
@@ -86,15 +89,15 @@ final class AppSpacesTest {
     @Test
     void loadDuringAClosing_waitsForTheFile() {
         writeOffline();
-        OpenSpace first = done(app.load("list"));
+        OpenSpace first = app.open("list");
+        done(first.space());
         Line.Held closing = openings.get(1).holdBefore("release");
         first.close();
         closing.awaitArrival();
-        CompletableFuture<OpenSpace> next = app.load("list");
-        assertFalse(next.isDone());
-        closing.resume();
-        try (OpenSpace second = done(next)) {
-            assertEquals(1, second.space().counter("n").value());
+        try (OpenSpace second = app.open("list")) {
+            assertFalse(second.space().isDone());
+            closing.resume();
+            assertEquals(1, done(second.space()).counter("n").value());
         }
     }
 
@@ -109,11 +112,11 @@ final class AppSpacesTest {
 
     @Test
     void job_leavesTheSpacesOfAScreenOpen() {
-        try (OpenSpace open = done(app.load("list"))) {
-            open.space().counter("n").increment();
+        try (OpenSpace open = app.open("list")) {
+            done(open.space()).counter("n").increment();
             done(app.sendAll(LONG));
             assertEquals(1, server.space("list").counter("n").value());
-            open.space().counter("n").increment();
+            done(open.space()).counter("n").increment();
         }
         assertEquals(1, openings.size());
     }
@@ -131,7 +134,9 @@ final class AppSpacesTest {
         CompletableFuture<Void> gate = new CompletableFuture<>();
         beforeOpening = () -> done(gate);
         assertTrue(app.sendAll(LONG).cancel(true));
-        assertTrue(app.load("list").cancel(true));
+        try (OpenSpace open = app.open("list")) {
+            assertTrue(open.space().cancel(true));
+        }
         gate.complete(null);
     }
 
@@ -141,15 +146,19 @@ final class AppSpacesTest {
         beforeOpening = () -> {
             throw full;
         };
-        assertSame(full, failureOf(app.load("list")));
+        OpenSpace failed = app.open("list");
+        assertSame(full, failureOf(failed.space()));
         assertSame(full, failureOf(app.sendAll(LONG)));
         beforeOpening = () -> {};
-        done(app.load("list")).close();
+        try (OpenSpace open = app.open("list")) {
+            failed.close();
+            done(open.space());
+        }
     }
 
     @Test
     void badArguments_openNothing() {
-        assertThrows(IllegalArgumentException.class, () -> app.load(""));
+        assertThrows(IllegalArgumentException.class, () -> app.open(""));
         assertThrows(IllegalArgumentException.class, () -> app.sendAll(Duration.ZERO));
         assertEquals(List.of(), openings);
     }
