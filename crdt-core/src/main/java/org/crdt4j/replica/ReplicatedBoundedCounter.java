@@ -107,7 +107,7 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
      * Concurrent calls that name the same heir can never be spent twice, even while the callers are cut off from each other.
      *
      * @param gone the replica, a key of {@link #rights}
-     * @param heir the {@link Replica#id} of the replica that gets the rights; this one or another, from 0.3.0 on
+     * @param heir the {@link Replica#id} of the replica that gets the rights; this one or another
      * @return the number of rights, 0 if that replica has none
      * @throws IllegalArgumentException if the gone replica is this one or the heir
      */

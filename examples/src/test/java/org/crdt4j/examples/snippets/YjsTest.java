@@ -25,7 +25,6 @@ final class YjsTest {
 
     private static void showDocuments() {
         try (Replica replica = Replica.builder("dublin").open()) {
-            // snippet: yjs-document
             ReplicatedYDocument page = ReplicatedYDocument.of(replica, "minutes");
             page.update(document -> {
                 YXmlElement heading = document.xml("prosemirror").insertElement(0, "heading");
@@ -43,7 +42,6 @@ final class YjsTest {
                     System.out.println(change.change().text("notes").text().splices()));
             page.update(document -> document.text("notes").insert(0, "In Dublin. "));
             // [Splice[index=0, removed=0, inserted=In Dublin. ]]
-            // end
         }
     }
 
