@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** The items of one client: the placed ones by clock, without gaps, and those that cannot be placed yet. */
 final class ClientItems {
 
+    private static final int FEW = 16;
+
     final long id;
     private @Nullable Item[] items = new Item[4];
 
@@ -108,6 +110,10 @@ final class ClientItems {
         System.arraycopy(clocks, from + count, clocks, from, size - from - count);
         Arrays.fill(items, size - count, size, null);
         size -= count;
+        if (size < items.length / 4 - 4) { // otherwise many items that were merged would keep their room
+            items = Arrays.copyOf(items, 2 * size + 4);
+            clocks = Arrays.copyOf(clocks, items.length);
+        }
     }
 
     boolean isWaiting() {
@@ -121,6 +127,10 @@ final class ClientItems {
     /** Marks the next waiting item as done: placed, or already known. */
     void passWaiting() {
         waiting.set(done++, null);
+        if (done > FEW && done > waiting.size() / 2) {
+            waiting = new ArrayList<>(stillWaiting());
+            done = 0;
+        }
     }
 
     List<@Nullable Item> stillWaiting() {

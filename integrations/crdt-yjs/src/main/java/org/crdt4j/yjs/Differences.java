@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs;
 
+import java.util.IdentityHashMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines the changes of a transaction for listeners, while the deleted content is still available. */
 final class Differences {
+
+    /* For more items than this, one walk through their sequence is quicker than looking up each index. */
+    private static final int FEW_ITEMS = 256;
 
     private final Transaction transaction;
     private final Map<Branch, Touched> touched = new LinkedHashMap<>();
@@ -33,7 +37,21 @@ final class Differences {
         this.transaction = transaction;
     }
 
-    static List<YTypeChange> of(Transaction transaction) {
+    /** Returns the changes; null if they come from a peer and exceed the {@link ReportSize}. */
+    static @Nullable List<YTypeChange> of(Store store) {
+        if (store.transaction.isRemote) {
+            store.reportSize.begin();
+        }
+        try {
+            return of(store.transaction);
+        } catch (ReportSize.Exceeded tooLarge) {
+            return null;
+        } finally {
+            store.reportSize.end();
+        }
+    }
+
+    private static List<YTypeChange> of(Transaction transaction) {
         Differences differences = new Differences(transaction);
         differences.collect();
         List<YTypeChange> changes = new ArrayList<>();
@@ -100,7 +118,7 @@ final class Differences {
                 removed.add(key);
             }
         }
-        TextDifference text = new TextDifference();
+        TextDifference text = new TextDifference(branch.store.reportSize);
         ListDifference list = new ListDifference();
         if (!branch.isText() && (!parts.isText || branch.kind == Branch.ARRAY)) {
             findInList(branch, parts, list);
@@ -135,6 +153,7 @@ final class Differences {
         Branch at = branch;
         while (at.item != null) {
             Branch parent = at.item.parent();
+            branch.store.reportSize.add(ReportSize.REFERENCE);
             path.add(at.item.key != null ? at.item.key : parent.blocks().indexOf(at.item));
             at = parent;
         }
@@ -146,6 +165,18 @@ final class Differences {
     /* the changed items, from left to right; of several items with the same index at most the last is visible */
     private static List<Placed> placed(Branch branch, Touched parts) {
         List<Placed> placed = new ArrayList<>(parts.items.size());
+        if (parts.items.size() > FEW_ITEMS) {
+            Set<Item> changed = Collections.newSetFromMap(new IdentityHashMap<>());
+            changed.addAll(parts.items);
+            int index = 0;
+            for (Item item = branch.start; item != null; item = item.right) {
+                if (item.isCountable() && changed.contains(item)) {
+                    placed.add(new Placed(item, index));
+                }
+                index += item.visible();
+            }
+            return placed;
+        }
         for (Item item : parts.items) {
             if (item.isCountable()) {
                 placed.add(new Placed(item, branch.blocks().indexOf(item)));

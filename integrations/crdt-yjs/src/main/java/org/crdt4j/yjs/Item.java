@@ -171,7 +171,11 @@ final class Item {
                 return Rest.of(all, at);
             }
             List<@Nullable Object> tail = new ArrayList<>(all.subList(at, all.size()));
-            all.subList(at, all.size()).clear();
+            if (Integer.highestOneBit(at) < Integer.highestOneBit(all.size())) { // a list never gives its capacity back
+                content = new ArrayList<>(all.subList(0, at));
+            } else {
+                all.subList(at, all.size()).clear();
+            }
             return tail;
         }
         return null;

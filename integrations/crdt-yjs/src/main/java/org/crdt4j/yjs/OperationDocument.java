@@ -155,7 +155,7 @@ final class OperationDocument
             root.map.values().forEach(removal::delete);
         }
         removal.unite();
-        observer.accept(YChange.deletion(Differences.of(removal)));
+        observer.accept(YChange.deletion(Differences.of(store)));
     }
 
     /** Does nothing, since deleted content is dropped immediately or kept for good. */

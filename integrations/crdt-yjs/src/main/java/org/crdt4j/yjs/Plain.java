@@ -99,8 +99,10 @@ final class Plain {
     static List<? extends @Nullable Object> contents(Item item) {
         return switch (item.kind) {
             case Item.VALUES, Item.JSON -> item.values();
-            case Item.TEXT ->
-                item.text().chars().mapToObj(c -> String.valueOf((char) c)).toList();
+            case Item.TEXT -> {
+                item.parent().store.reportSize.add((long) ReportSize.OBJECT * item.length);
+                yield item.text().chars().mapToObj(c -> String.valueOf((char) c)).toList();
+            }
             default -> Collections.singletonList(item.content);
         };
     }

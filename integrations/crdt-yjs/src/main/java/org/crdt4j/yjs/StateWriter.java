@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs;
 
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,10 +45,17 @@ final class StateWriter {
     }
 
     static Map<Long, Integer> readVector(ByteInput in) {
+        return readVector(in, client -> true);
+    }
+
+    private static Map<Long, Integer> readVector(ByteInput in, Predicate<Long> isWanted) {
         Map<Long, Integer> seen = new HashMap<>();
         for (int left = in.size(); left > 0; left--) {
             long client = in.number();
-            seen.put(client, in.count());
+            int clock = in.count();
+            if (isWanted.test(client)) {
+                seen.put(client, clock);
+            }
         }
         return seen;
     }
@@ -73,7 +81,7 @@ final class StateWriter {
 
     /** Returns everything that a peer with this state vector lacks, including waiting items. */
     byte[] since(byte @Nullable [] vector, int version) {
-        Map<Long, Integer> seen = vector == null ? Map.of() : readVector(new ByteInput(vector));
+        Map<Long, Integer> seen = vector == null ? Map.of() : readVector(new ByteInput(vector), store.clients::containsKey);
         List<ClientItems> grown = new ArrayList<>();
         Map<ClientItems, Ranges> deleted = new HashMap<>();
         for (ClientItems client : store.clients.values()) {

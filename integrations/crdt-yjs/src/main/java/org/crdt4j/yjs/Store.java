@@ -30,6 +30,7 @@ final class Store {
 
     final Transaction transaction = new Transaction(this);
     final Placing placing = new Placing(this);
+    final ReportSize reportSize = new ReportSize();
     private final RandomGenerator random;
     private @Nullable ClientItems self;
 

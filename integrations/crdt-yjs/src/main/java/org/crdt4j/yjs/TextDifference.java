@@ -19,6 +19,11 @@ final class TextDifference {
     private int start;
     private int removed;
     private final StringBuilder inserted = new StringBuilder();
+    private final ReportSize size;
+
+    TextDifference(ReportSize size) {
+        this.size = size;
+    }
 
     private void begin() {
         if (index != start + inserted.length()) {
@@ -52,6 +57,7 @@ final class TextDifference {
 
     @SuppressWarnings("NullAway") // no value is null, since null ends an attribute
     private void mark(int count) {
+        size.add((long) ReportSize.REFERENCE * now.size());
         Map<String, Object> marks = Map.copyOf(now);
         RichTextChange.Marked last = marked.isEmpty() ? null : marked.get(marked.size() - 1);
         int from = index;

@@ -16,11 +16,17 @@ final class XmlWriter {
     private static final String NAMELESS = "node";
 
     private final StringBuilder out = new StringBuilder();
+    private final ReportSize size;
 
-    private XmlWriter() {}
+    /* the length of the output that the size includes */
+    private int counted;
+
+    private XmlWriter(ReportSize size) {
+        this.size = size;
+    }
 
     static String of(Branch branch, int depth) {
-        XmlWriter writer = new XmlWriter();
+        XmlWriter writer = new XmlWriter(branch.store.reportSize);
         writer.write(branch, depth);
         return writer.out.toString();
     }
@@ -81,6 +87,7 @@ final class XmlWriter {
             out.append("_x_");
         }
         for (int i = 0; i < name.length(); i++) {
+            count();
             char c = name.charAt(i);
             boolean isAllowed = isLetter(c)
                     || (c == '_' && !name.startsWith("x", i + 1))
@@ -97,9 +104,20 @@ final class XmlWriter {
         return Character.isLetter(c) && (c < 0x80 || (c >= 0xc0 && c < 0x2000) || (c > 0x3000 && c < 0xd800));
     }
 
+    private void count() {
+        size.add((long) ReportSize.CHARACTER * (out.length() - counted));
+        counted = out.length();
+    }
+
+    private String json(Object value) {
+        size.addValue(value);
+        return Json.write(value);
+    }
+
     private void escape(Object value) {
-        String text = value instanceof String string ? string : Json.write(value);
+        String text = value instanceof String string ? string : json(value);
         for (int i = 0; i < text.length(); i++) {
+            count();
             char c = text.charAt(i);
             switch (c) {
                 case '<' -> out.append("&lt;");

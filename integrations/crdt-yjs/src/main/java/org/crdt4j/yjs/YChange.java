@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs;
 
+import org.jspecify.annotations.Nullable;
+import org.crdt4j.error.LimitExceededException;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.crdt.RichTextChange;
@@ -15,24 +17,27 @@ public final class YChange {
 
     private final byte[] update;
     private final boolean local;
-    private final List<YTypeChange> types;
+
+    /* null if they exceed the ReportSize */
+    private final @Nullable List<YTypeChange> types;
+
     private final Map<Long, Integer> clocks;
     private final boolean isDeletion;
 
-    YChange(byte[] update, boolean local, List<YTypeChange> types, Map<Long, Integer> clocks) {
+    YChange(byte[] update, boolean local, @Nullable List<YTypeChange> types, Map<Long, Integer> clocks) {
         this(update, local, types, clocks, false);
     }
 
     private YChange(
-            byte[] update, boolean local, List<YTypeChange> types, Map<Long, Integer> clocks, boolean isDeletion) {
+            byte[] update, boolean local, @Nullable List<YTypeChange> types, Map<Long, Integer> clocks, boolean isDeletion) {
         this.isDeletion = isDeletion;
         this.clocks = Map.copyOf(clocks);
         this.update = update;
         this.local = local;
-        this.types = List.copyOf(types);
+        this.types = types == null ? null : List.copyOf(types);
     }
 
-    static YChange deletion(List<YTypeChange> types) {
+    static YChange deletion(@Nullable List<YTypeChange> types) {
         return new YChange(EMPTY_UPDATE, false, types, Map.of(), true);
     }
 
@@ -77,8 +82,13 @@ public final class YChange {
      * Returns the shared types whose value has changed.
      *
      * @return a change for each of them
+     * @throws LimitExceededException if the change comes from a peer, and describing it would take more than a sixteenth of the heap; read the
+     *     document instead
      */
     public List<YTypeChange> types() {
+        if (types == null) {
+            throw new LimitExceededException("describing this change takes more than " + ReportSize.LIMIT + " bytes of heap: read the document instead");
+        }
         return types;
     }
 
@@ -87,9 +97,10 @@ public final class YChange {
      *
      * @param name the name of the text in the document
      * @return the change, empty if the text has not changed
+     * @throws LimitExceededException as {@link #types} does
      */
     public RichTextChange text(String name) {
-        return types.stream()
+        return types().stream()
                 .filter(type -> type.path().equals(List.of(name)))
                 .map(YTypeChange::text)
                 .findFirst()
@@ -98,6 +109,6 @@ public final class YChange {
 
     @Override
     public String toString() {
-        return types.toString();
+        return types == null ? "a change of " + update.length + " bytes" : types.toString();
     }
 }

@@ -287,7 +287,7 @@ public final class YDocument {
         if (history != null && !transaction.isRemote) {
             history.record(transaction);
         }
-        List<YTypeChange> types = transaction.isObserved ? Differences.of(transaction) : List.of();
+        List<YTypeChange> types = transaction.isObserved ? Differences.of(store) : List.of();
         transaction.tidy();
         if (transaction.isObserved) {
             reports.add(new YChange(writer.changes(FIRST), !transaction.isRemote, types, transaction.clocks()));
@@ -449,6 +449,10 @@ public final class YDocument {
                     .forEach(item -> ContentWriter.write(item, Math.max(0, client.end() - item.clock), out));
         });
         return out.rest.size();
+    }
+
+    Map<ClientItems, Ranges> waitingDeletes() {
+        return intake.waitingDeletes;
     }
 
     boolean isNews(UpdateContent content) {

@@ -191,6 +191,7 @@ public final class YText extends YType {
     }
 
     static List<Run> runs(Branch branch) {
+        ReportSize size = branch.store.reportSize;
         List<Run> runs = new ArrayList<>();
         Map<String, @Nullable Object> now = new LinkedHashMap<>();
         StringBuilder text = new StringBuilder();
@@ -198,33 +199,35 @@ public final class YText extends YType {
             if (item.isActiveMark()) {
                 Item.Mark mark = item.mark();
                 if (!Values.same(now.get(mark.name()), mark.value())) {
-                    flush(text, now, runs);
+                    flush(text, now, runs, size);
                     Marks.set(now, mark.name(), mark.value());
                 }
             } else if (item.kind == Item.TEXT && !item.deleted) {
                 text.append(item.text());
             } else if (item.visible() > 0) {
-                flush(text, now, runs);
+                flush(text, now, runs, size);
                 for (Object content : Plain.contents(item)) {
                     Object shown = shown(content);
-                    runs.add(new Run(shown == null ? "" : shown, copy(now)));
+                    runs.add(new Run(shown == null ? "" : shown, copy(now, size)));
                 }
             }
         }
-        flush(text, now, runs);
+        flush(text, now, runs, size);
         return Collections.unmodifiableList(runs);
     }
 
-    private static void flush(StringBuilder text, Map<String, @Nullable Object> attributes, List<Run> runs) {
+    private static void flush(StringBuilder text, Map<String, @Nullable Object> attributes, List<Run> runs, ReportSize size) {
         if (text.length() > 0) {
-            runs.add(new Run(text.toString(), copy(attributes)));
+            runs.add(new Run(text.toString(), copy(attributes, size)));
             text.setLength(0);
         }
     }
 
     /* No value is null, since null ends an attribute. */
     @SuppressWarnings({"unchecked", "NullAway"})
-    private static Map<String, Object> copy(Map<String, @Nullable Object> attributes) {
+    private static Map<String, Object> copy(Map<String, @Nullable Object> attributes, ReportSize size) {
+        size.add(2 * ReportSize.OBJECT);
+        size.addValue(attributes);
         Map<String, Object> copy = new LinkedHashMap<>();
         attributes.forEach((name, value) -> copy.put(name, Values.shown(value)));
         return Collections.unmodifiableMap(copy);

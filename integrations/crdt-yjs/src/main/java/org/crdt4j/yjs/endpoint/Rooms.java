@@ -17,6 +17,7 @@ final class Rooms {
 
     final YLimits limits;
     final LongSupplier nanoTime;
+    final WorkingMemory memory;
     final Newcomers newcomers = new Newcomers();
 
     /** Set within the constructor of the editors. */
@@ -31,6 +32,7 @@ final class Rooms {
     Rooms(Function<String, DocumentBackend> backends, YLimits limits, LongSupplier nanoTime) {
         this.backends = backends;
         this.limits = limits;
+        this.memory = new WorkingMemory(limits.heapBytes());
         this.nanoTime = nanoTime;
     }
 

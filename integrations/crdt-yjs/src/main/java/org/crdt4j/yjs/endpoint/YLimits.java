@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.UpdateSize;
+import org.crdt4j.annotation.InternalApi;
+
 /** What editors may send. Immutable. */
 public final class YLimits {
 
     private static final int LARGEST_DOCUMENT = 1 << 30;
-    private static final YLimits DEFAULTS = new YLimits(16 << 20, 0, 60_000, 100);
+    private static final YLimits DEFAULTS = new YLimits(16 << 20, 0, 60_000, 100, Runtime.getRuntime().maxMemory() / 4);
 
     private final int documentBytes;
 
@@ -14,15 +18,17 @@ public final class YLimits {
 
     private final int awarenessBytes;
     private final int documentsPerSocket;
+    private final long heapBytes;
 
-    private YLimits(int documentBytes, int messageBytes, int awarenessBytes, int documentsPerSocket) {
+    private YLimits(int documentBytes, int messageBytes, int awarenessBytes, int documentsPerSocket, long heapBytes) {
         this.documentBytes = documentBytes;
         this.messageBytes = messageBytes;
         this.awarenessBytes = awarenessBytes;
         this.documentsPerSocket = documentsPerSocket;
+        this.heapBytes = heapBytes;
     }
 
-    /** {@return documents of 16 MiB, 60,000 bytes of awareness, and 100 documents on a socket} */
+    /** {@return documents of 16 MiB and a quarter of the heap, 60,000 bytes of awareness, and 100 documents on a socket} */
     public static YLimits defaults() {
         return DEFAULTS;
     }
@@ -30,7 +36,7 @@ public final class YLimits {
     /** Returns the limits of a {@link YEndpoint} with a given size of messages. */
     static YLimits ofMessages(int bytes) {
         int document = (int) Math.min(16L * bytes, LARGEST_DOCUMENT);
-        return new YLimits(document, bytes, DEFAULTS.awarenessBytes, DEFAULTS.documentsPerSocket);
+        return new YLimits(document, bytes, DEFAULTS.awarenessBytes, DEFAULTS.documentsPerSocket, DEFAULTS.heapBytes);
     }
 
     /**
@@ -42,17 +48,28 @@ public final class YLimits {
         if (bytes > LARGEST_DOCUMENT) {
             throw new IllegalArgumentException("a document has at most 1 GiB, not " + bytes + " bytes");
         }
-        return new YLimits(positive(bytes), 0, awarenessBytes, documentsPerSocket);
+        return new YLimits(positive(bytes), 0, awarenessBytes, documentsPerSocket, heapBytes);
+    }
+
+    /**
+     * Sets how much heap a document may take together with the update that is being applied to it. Editors can fill half of that. The updates
+     * that are being applied to all documents at one moment share the same amount.
+     */
+    public YLimits withHeapBytes(long bytes) {
+        if (bytes < 1) {
+            throw new IllegalArgumentException("a limit must be 1 or more, not " + bytes);
+        }
+        return new YLimits(documentBytes, messageBytes, awarenessBytes, documentsPerSocket, bytes);
     }
 
     /** Sets how much awareness one connection may keep in a document. A state beyond that is ignored. */
     public YLimits withAwarenessBytes(int bytes) {
-        return new YLimits(documentBytes, messageBytes, positive(bytes), documentsPerSocket);
+        return new YLimits(documentBytes, messageBytes, positive(bytes), documentsPerSocket, heapBytes);
     }
 
     /** Sets how many documents a Hocuspocus provider may open on one socket. */
     public YLimits withDocumentsPerSocket(int count) {
-        return new YLimits(documentBytes, messageBytes, awarenessBytes, positive(count));
+        return new YLimits(documentBytes, messageBytes, awarenessBytes, positive(count), heapBytes);
     }
 
     private static int positive(int limit) {
@@ -65,6 +82,22 @@ public final class YLimits {
     /** {@return the size up to which editors can fill a document} */
     public int documentBytes() {
         return documentBytes;
+    }
+
+    /** {@return how much heap a document may take together with an update} */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /** Returns whether a document is so large that editors can add nothing to it. */
+    @InternalApi
+    public boolean isExceededBy(YDocument document) {
+        byte[] encoded = document.encode();
+        return encoded.length >= documentBytes || UpdateSize.ofDocument(document, encoded) > fillableHeapBytes();
+    }
+
+    long fillableHeapBytes() {
+        return heapBytes / 2;
     }
 
     /** {@return how much awareness one connection may keep in a document} */
@@ -90,6 +123,6 @@ public final class YLimits {
     @Override
     public String toString() {
         return "YLimits[documentBytes=" + documentBytes + ", awarenessBytes=" + awarenessBytes + ", documentsPerSocket="
-                + documentsPerSocket + "]";
+                + documentsPerSocket + ", heapBytes=" + heapBytes + "]";
     }
 }

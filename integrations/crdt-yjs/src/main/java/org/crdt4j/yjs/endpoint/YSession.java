@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import org.crdt4j.yjs.UpdateSize;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Collections;
@@ -259,16 +260,63 @@ public final class YSession implements AutoCloseable {
             }
         } else if (room.backend.awaitsFirstContent()) {
             putOff(update, isAnswer);
-        } else if (hasRoom(update, isAnswer)) {
+        } else if (!applyIfThereIsRoom(update, isAnswer, author)) {
+            deny(update, isAnswer && protocol == Protocol.HOCUSPOCUS, "this document is full");
+        }
+    }
+
+    private boolean applyIfThereIsRoom(byte[] update, boolean isAnswer, Editor author) {
+        if (isFull && !isAnswer) {
+            sender.documentMayHaveRoom();
+            if (!Growth.onlyDeletes(update)) { // It could only wait for the refused one. It comes again with the next answer.
+                return false;
+            }
+        }
+        WorkingMemory memory = room.rooms.memory;
+        UpdateSize size = room.growth.sizeOf(update);
+        if (!memory.take(size)) {
+            noteRefusal(update, isAnswer, memory.canHold(size) || (!isAnswer && isPartlyKnown(size)));
+            return false;
+        }
+        try {
+            if (!room.growth.admits(update, size)) {
+                noteRefusal(update, isAnswer, !isAnswer && isPartlyKnown(size));
+                return false;
+            } else if (isFull && isAnswer) {
+                isFull = false;
+                sender.documentHasRoom();
+            }
             if (protocol == Protocol.HOCUSPOCUS) { // the provider gets an acknowledgement instead
                 sender.expectOwnUpdate(update.length <= LONGEST_KEYSTROKE ? update : null);
             }
             // This may call the application's listeners for the document.
             ApplicationCode.run(() -> room.backend.apply(room.document, update, author.author));
-            acknowledge(update, isAnswer);
-        } else {
-            deny(update, isAnswer && protocol == Protocol.HOCUSPOCUS, "this document is full");
+        } finally {
+            memory.release(size);
         }
+        acknowledge(update, isAnswer);
+        return true;
+    }
+
+    /* A page with a local copy sends all of it. Its answer to the state vector would be smaller. */
+    private static boolean isPartlyKnown(UpdateSize size) {
+        return size.decoded() - size.inserted() > WorkingMemory.FREE_BYTES;
+    }
+
+    /** @param mayPass whether to ask the browser again even if the document does not change */
+    private void noteRefusal(byte[] update, boolean isAnswer, boolean mayPass) {
+        if (isFull && !isAnswer) {
+            return;
+        }
+        sender.documentIsFull(room.rooms.nanoTime.getAsLong() + Sender.RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length);
+        if (mayPass) {
+            sender.documentMayHaveRoom();
+        }
+        if (!isFull) {
+            String state = mayPass ? "has no room for an update now" : "is full: edits are refused";
+            LOGGER.log(Level.WARNING, () -> "the document '" + room.name + "' " + state);
+        }
+        isFull = true;
     }
 
     /* The browser keeps the update, and is asked for it when the document is loaded. */
@@ -278,28 +326,18 @@ public final class YSession implements AutoCloseable {
     }
 
     private boolean hasNothingNew(byte[] answer) {
-        return answer.length <= room.rooms.limits.metadataBytes()
-                && !room.document.read(present -> present.isNews(answer));
-    }
-
-    /* After a refusal, later insertions could only wait for the missing one. They come again with the next answer. */
-    private boolean hasRoom(byte[] update, boolean isAnswer) {
-        if (isFull && !isAnswer) {
-            sender.documentMayHaveRoom();
-            return Growth.onlyDeletes(update) && room.growth.admits(update);
+        if (answer.length > room.rooms.limits.metadataBytes()) {
+            return false;
         }
-        boolean hasRoom = room.growth.admits(update);
-        if (!hasRoom) {
-            sender.documentIsFull(
-                    room.rooms.nanoTime.getAsLong() + Sender.RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length);
-            if (!isFull) {
-                LOGGER.log(Level.WARNING, () -> "the document '" + room.name + "' is full: edits are refused");
-            }
-        } else if (isFull) {
-            sender.documentHasRoom();
+        UpdateSize size = room.growth.sizeOf(answer);
+        if (!room.rooms.memory.take(size)) {
+            return false;
         }
-        isFull = !hasRoom;
-        return hasRoom;
+        try {
+            return !room.document.read(present -> present.isNews(answer));
+        } finally {
+            room.rooms.memory.release(size);
+        }
     }
 
     /*

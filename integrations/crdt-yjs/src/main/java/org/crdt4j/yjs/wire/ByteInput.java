@@ -38,6 +38,11 @@ public final class ByteInput {
         return at < end;
     }
 
+    /** Returns how many bytes are left. */
+    public int remaining() {
+        return end - at;
+    }
+
     /** Reads a byte, 0 to 255. */
     public int octet() {
         if (at >= end) {

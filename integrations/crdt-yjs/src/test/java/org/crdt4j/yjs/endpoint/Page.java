@@ -88,7 +88,7 @@ final class Page implements SocketConnection {
         return new ByteOutput().string(name).octet(kind);
     }
 
-    private void sync(int step, byte[] content) {
+    void sync(int step, byte[] content) {
         session.receive(message(Messages.SYNC).octet(step).octets(content).toBytes());
     }
 
