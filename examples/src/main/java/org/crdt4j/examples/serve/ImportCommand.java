@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.serve;
 
+import org.crdt4j.yjs.endpoint.YLimits;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import org.crdt4j.spaces.Spaces;
 public final class ImportCommand {
 
     /** The options. */
-    public static final String USAGE = "editors --from URL|DIR [--table NAME] [--jdbc URL] [--keep-deleted]";
+    public static final String USAGE = "editors --from URL|DIR [--table NAME] [--jdbc URL] [--keep-deleted] [--max-document SIZE]";
 
     private static final String PROCESS = "import";
 
@@ -29,7 +30,8 @@ public final class ImportCommand {
     /** Imports, and returns the exit code: 0 all is stored, 1 a document is refused or a database unusable, 2 wrong usage. */
     public static int run(List<String> arguments, PrintStream out, PrintStream err) {
         return Job.guarded("import " + USAGE, err, () -> {
-            Options options = Documents.options(arguments, "--from", "--table");
+            Options options = Documents.options(arguments, "--from", "--table", Limits.DOCUMENT);
+            YLimits limits = Limits.of(options);
             String from = options.get("--from");
             if (from.startsWith("jdbc:")) {
                 String table = options.find("--table").orElse("documents");
@@ -37,7 +39,7 @@ public final class ImportCommand {
                     return Documents.with(
                             options,
                             PROCESS,
-                            (spaces, into) -> print(table(source, table, importer(spaces, options)), into, out, err));
+                            (spaces, into) -> print(table(source, table, importer(spaces, options, limits)), into, out, err));
                 }
             }
             Path folder = Path.of(from);
@@ -48,12 +50,12 @@ public final class ImportCommand {
             return Documents.with(
                     options,
                     PROCESS,
-                    (spaces, into) -> print(importer(spaces, options).fromFolder(folder), into, out, err));
+                    (spaces, into) -> print(importer(spaces, options, limits).fromFolder(folder), into, out, err));
         });
     }
 
-    private static YImport importer(Spaces spaces, Options options) {
-        YImport importer = YImport.into(spaces);
+    private static YImport importer(Spaces spaces, Options options, YLimits limits) {
+        YImport importer = YImport.into(spaces).withLimits(limits);
         return options.has(Documents.KEEP_DELETED) ? importer.keepingDeleted() : importer;
     }
 
@@ -67,7 +69,7 @@ public final class ImportCommand {
 
     private static int print(YImport.Report report, String database, PrintStream out, PrintStream err) {
         report.refused().forEach((name, why) -> err.println(PrintableText.escape("refused '" + name + "': " + why)));
-        out.println(database + ": " + report);
+        out.println(database + ": " + PrintableText.escape(report.toString()));
         return report.refused().isEmpty() ? Job.DONE : Job.FAILED;
     }
 }

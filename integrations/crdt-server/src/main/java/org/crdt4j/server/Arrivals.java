@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
+import org.crdt4j.yjs.endpoint.YLimits;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,9 +28,11 @@ final class Arrivals implements AutoCloseable {
     private final Spaces spaces;
     private final String prefix;
     private final boolean isKeeping;
+    private final YLimits limits;
     private final YEditors editors;
     private final List<CompletableFuture<Void>> unconfirmed = new ArrayList<>();
     private final Map<String, String> refused = new HashMap<>();
+    private final Set<String> full = new HashSet<>();
     private int imported;
     private int unchanged;
 
@@ -42,10 +47,11 @@ final class Arrivals implements AutoCloseable {
         }
     }
 
-    Arrivals(Spaces spaces, String prefix, boolean isKeeping) {
+    Arrivals(Spaces spaces, String prefix, boolean isKeeping, YLimits limits) {
         this.spaces = spaces;
         this.prefix = prefix;
         this.isKeeping = isKeeping;
+        this.limits = limits;
         this.editors = YEditors.builder(spaces)
                 .prefix(prefix)
                 .access(request -> YGrant.none())
@@ -57,6 +63,9 @@ final class Arrivals implements AutoCloseable {
             ReplicatedYDocument document = isKeeping ? editors.document(name).keepingDeleted() : editors.document(name);
             byte[] whole = merged(document.read(YDocument::encode), updates);
             unconfirmed.add(spaces.space(prefix + name).confirm(() -> count(document.apply(whole))));
+            if (document.read(limits::isExceededBy)) {
+                full.add(name);
+            }
         } catch (CorruptDataException | LimitExceededException | IllegalArgumentException bad) {
             refuse(name, String.valueOf(bad.getMessage()));
         }
@@ -110,7 +119,7 @@ final class Arrivals implements AutoCloseable {
 
     YImport.Report finish() {
         awaitCommits();
-        return new YImport.Report(imported, unchanged, refused);
+        return new YImport.Report(imported, unchanged, refused, full);
     }
 
     private void awaitCommits() {

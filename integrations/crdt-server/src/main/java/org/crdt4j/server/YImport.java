@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
+import org.crdt4j.yjs.endpoint.YLimits;
+import java.util.TreeSet;
+import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,27 +38,34 @@ public final class YImport {
     private final Spaces spaces;
     private final String prefix;
     private final boolean isKeeping;
+    private final YLimits limits;
 
-    private YImport(Spaces spaces, String prefix, boolean isKeeping) {
+    private YImport(Spaces spaces, String prefix, boolean isKeeping, YLimits limits) {
         this.spaces = spaces;
         this.prefix = prefix;
         this.isKeeping = isKeeping;
+        this.limits = limits;
     }
 
     /** Returns an import into spaces. */
     public static YImport into(Spaces spaces) {
-        return new YImport(Objects.requireNonNull(spaces, "spaces"), "doc/", false);
+        return new YImport(Objects.requireNonNull(spaces, "spaces"), "doc/", false, YLimits.defaults());
     }
 
     /** Returns an import for a server with another {@linkplain YServer.Builder#prefix prefix}. */
     public YImport withPrefix(String newPrefix) {
         Store.checkName(Objects.requireNonNull(newPrefix, "prefix") + "x");
-        return new YImport(spaces, newPrefix, isKeeping);
+        return new YImport(spaces, newPrefix, isKeeping, limits);
     }
 
     /** Returns an import for documents with {@code gc: false}, whose snapshots need their {@linkplain YServer.Builder#keepDeleted deleted content}. */
     public YImport keepingDeleted() {
-        return new YImport(spaces, prefix, true);
+        return new YImport(spaces, prefix, true, limits);
+    }
+
+    /** Returns an import for a server with other {@linkplain YServer.Builder#limits limits}. They only decide what is {@linkplain Report#full full}. */
+    public YImport withLimits(YLimits newLimits) {
+        return new YImport(spaces, prefix, isKeeping, Objects.requireNonNull(newLimits, "limits"));
     }
 
     /**
@@ -70,7 +80,7 @@ public final class YImport {
         String query = "SELECT name, data FROM \"" + table.replace("\"", "\"\"") + "\" ORDER BY name";
         boolean wasAutoCommit = source.getAutoCommit();
         source.setAutoCommit(false); // otherwise the driver of PostgreSQL reads all rows at once
-        try (Arrivals arrivals = new Arrivals(spaces, prefix, isKeeping);
+        try (Arrivals arrivals = new Arrivals(spaces, prefix, isKeeping, limits);
                 Statement statement = source.createStatement()) {
             statement.setFetchSize(ROWS_AT_ONCE);
             try (ResultSet rows = statement.executeQuery(query)) {
@@ -105,7 +115,7 @@ public final class YImport {
      * @throws IOException if the folder cannot be listed
      */
     public Report fromFolder(Path folder) throws IOException {
-        try (Arrivals arrivals = new Arrivals(spaces, prefix, isKeeping)) {
+        try (Arrivals arrivals = new Arrivals(spaces, prefix, isKeeping, limits)) {
             for (Path entry : entries(folder)) {
                 String file = entry.getFileName().toString();
                 try {
@@ -152,11 +162,13 @@ public final class YImport {
         private final int imported;
         private final int unchanged;
         private final Map<String, String> refused;
+        private final Set<String> full;
 
-        Report(int imported, int unchanged, Map<String, String> refused) {
+        Report(int imported, int unchanged, Map<String, String> refused, Set<String> full) {
             this.imported = imported;
             this.unchanged = unchanged;
             this.refused = Collections.unmodifiableMap(new TreeMap<>(refused));
+            this.full = Collections.unmodifiableSet(new TreeSet<>(full));
         }
 
         /** {@return how many documents were new or had something new} */
@@ -174,9 +186,15 @@ public final class YImport {
             return refused;
         }
 
+        /** {@return the names of the documents that are stored, but so large that editors can add nothing until the limits are raised} */
+        public Set<String> full() {
+            return full;
+        }
+
         @Override
         public String toString() {
-            return imported + " imported, " + unchanged + " unchanged, " + refused.size() + " refused";
+            return imported + " imported, " + unchanged + " unchanged, " + refused.size() + " refused"
+                    + (full.isEmpty() ? "" : "; too large to edit without higher limits: " + full);
         }
     }
 }
