@@ -11,7 +11,7 @@
 
   <artifactId>crdt4j-spring-boot-3</artifactId>
   <name>crdt4j on Spring Boot 3</name>
-  <description>Runs the web application of the starter's tests with the dependencies of Spring Boot 3.5.</description>
+  <description>Runs all tests of the starter with the dependencies of Spring Boot 3.5.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -109,6 +109,7 @@
             <configuration>
               <sources>
                 <source>../../integrations/crdt4j-spring-boot-starter/src/test-support/java</source>
+                <source>../../integrations/crdt4j-spring-boot-starter/src/test/java</source>
               </sources>
             </configuration>
           </execution>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -11,9 +12,6 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Storage;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
@@ -53,18 +51,19 @@ final class ActuatorTest {
         return Application.start(WebApplicationType.NONE, Application.Whole.class, beans);
     }
 
-    private static Health health(ConfigurableApplicationContext application) {
-        return application
-                .getBean("crdt4jHealthIndicator", HealthIndicator.class)
-                .health();
+    /* The classes for health are in other packages in Spring Boot 3 and 4. */
+    private static Object health(ConfigurableApplicationContext application, String expression) {
+        return new SpelExpressionParser()
+                .parseExpression("health()." + expression)
+                .getValue(application.getBean("crdt4jHealthIndicator"));
     }
 
     @Test
     void healthAndMeters_areThere() {
         try (ConfigurableApplicationContext application = start(StarterTest.Nothing.class)) {
             application.getBean(Replica.class).counter("visits").increment();
-            assertEquals(Status.UP, health(application).getStatus());
-            assertEquals(1, health(application).getDetails().get("objects"));
+            assertEquals("UP", health(application, "status.code"));
+            assertEquals(1, health(application, "details['objects']"));
             MeterRegistry registry = application.getBean(MeterRegistry.class);
             assertEquals(
                     1, registry.get("crdt4j.replica.events").functionCounter().count());
@@ -76,10 +75,10 @@ final class ActuatorTest {
         try (ConfigurableApplicationContext application = start(FullDisk.class)) {
             Replica replica = application.getBean(Replica.class);
             assertThrows(RuntimeException.class, () -> replica.counter("visits").increment());
-            assertEquals(Status.DOWN, health(application).getStatus());
+            assertEquals("DOWN", health(application, "status.code"));
             assertEquals(
                     replica.storageFailure().orElseThrow(),
-                    health(application).getDetails().get("storageFailure"));
+                    health(application, "details['storageFailure']"));
         }
     }
 }

@@ -62,6 +62,7 @@ final class ShopTest {
                         "logging.level.root=error",
                         "server.address=127.0.0.1",
                         "server.port=0",
+                        "server.forward-headers-strategy=framework",
                         "management.endpoint.health.probes.enabled=true",
                         "management.endpoint.health.show-details=always",
                         "management.endpoint.health.group.readiness.include=readinessState,crdt4j",
@@ -170,6 +171,23 @@ final class ShopTest {
                 ((WebSocketHandshakeException) foreignPage.getCause())
                         .getResponse()
                         .statusCode());
+    }
+
+    @Test
+    void ownPage_connectsBehindAProxy() throws Exception {
+        shop.getBean(YEditors.class)
+                .document("proxied")
+                .update(document -> document.text("notes").insert(0, "Hello"));
+        Map<String, String> headers = Map.of(
+                "Authorization", "Bearer of-ann",
+                "Origin", "https://shop.example.com:8443",
+                "X-Forwarded-Proto", "https",
+                "X-Forwarded-Host", "shop.example.com",
+                "X-Forwarded-Port", "8443");
+        try (Browser page = new Browser("ws://" + address + "/documents/proxied", headers)) {
+            page.ask();
+            page.await("Hello");
+        }
     }
 
     @Test
