@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.serve;
 
-import org.crdt4j.yjs.endpoint.YLimits;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -16,12 +15,14 @@ import org.crdt4j.examples.console.SqlDatabase;
 import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.server.YImport;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.yjs.endpoint.YLimits;
 
 /** Runs {@code crdt import editors}: a {@link YImport} into the database of {@code crdt serve editors}. */
 public final class ImportCommand {
 
     /** The options. */
-    public static final String USAGE = "editors --from URL|DIR [--table NAME] [--jdbc URL] [--keep-deleted] [--max-document SIZE]";
+    public static final String USAGE =
+            "editors --from URL|DIR [--table NAME] [--jdbc URL] [--keep-deleted] [--max-document SIZE]";
 
     private static final String PROCESS = "import";
 
@@ -39,7 +40,8 @@ public final class ImportCommand {
                     return Documents.with(
                             options,
                             PROCESS,
-                            (spaces, into) -> print(table(source, table, importer(spaces, options, limits)), into, out, err));
+                            (spaces, into) ->
+                                    print(table(source, table, importer(spaces, options, limits)), into, out, err));
                 }
             }
             Path folder = Path.of(from);

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
-import org.crdt4j.yjs.endpoint.YLimits;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.crdt4j.error.CorruptDataException;
@@ -17,6 +16,7 @@ import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.crdt4j.yjs.endpoint.YGrant;
+import org.crdt4j.yjs.endpoint.YLimits;
 
 /** One run of an import: merges documents into their spaces, many in a commit, and counts them. */
 final class Arrivals implements AutoCloseable {

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
-import org.crdt4j.yjs.endpoint.YLimits;
-import java.util.TreeSet;
-import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +14,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.yjs.endpoint.YLimits;
 
 /**
  * Brings the documents of another Yjs server into the spaces of a {@link YServer}, which may be running. Immutable.

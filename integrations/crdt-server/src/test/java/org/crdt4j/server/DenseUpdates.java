@@ -60,7 +60,10 @@ enum DenseUpdates {
         byte[] of(int client, int count) {
             ByteOutput out = begin(client, count);
             for (int clock = 0; clock < count; clock++) {
-                out.octet(LEFT | TEXT).number((long) client << 24 | clock).number(1).string("x");
+                out.octet(LEFT | TEXT)
+                        .number((long) client << 24 | clock)
+                        .number(1)
+                        .string("x");
             }
             return end(out);
         }
@@ -71,7 +74,11 @@ enum DenseUpdates {
         byte[] of(int client, int count) {
             ByteOutput out = inRoot(begin(client, 2 * count + 1), TEXT, client).string("x");
             for (int index = 0; index < count; index++) {
-                out.octet(LEFT | FORMAT).number(client).number(2L * index).string("a" + index).string("1");
+                out.octet(LEFT | FORMAT)
+                        .number(client)
+                        .number(2L * index)
+                        .string("a" + index)
+                        .string("1");
                 out.octet(LEFT | TEXT).number(client).number(2L * index + 1).string("x");
             }
             return end(out);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -232,12 +232,13 @@ final class SmallHeapTest {
                 if (kind == STATUS) {
                     return in.octet() == 1;
                 }
- assertNotEquals(CLOSE, kind, in::string);
+                assertNotEquals(CLOSE, kind, in::string);
             }
         }
 
         private void write(int kind, int step, byte[] content) {
-            ByteOutput message = new ByteOutput().string(document).octet(kind).octet(step).octets(content);
+            ByteOutput message =
+                    new ByteOutput().string(document).octet(kind).octet(step).octets(content);
             socket.sendBinary(ByteBuffer.wrap(message.toBytes()), true).join();
         }
 

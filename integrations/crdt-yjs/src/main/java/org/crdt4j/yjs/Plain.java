@@ -101,7 +101,10 @@ final class Plain {
             case Item.VALUES, Item.JSON -> item.values();
             case Item.TEXT -> {
                 item.parent().store.reportSize.add((long) ReportSize.OBJECT * item.length);
-                yield item.text().chars().mapToObj(c -> String.valueOf((char) c)).toList();
+                yield item.text()
+                        .chars()
+                        .mapToObj(c -> String.valueOf((char) c))
+                        .toList();
             }
             default -> Collections.singletonList(item.content);
         };

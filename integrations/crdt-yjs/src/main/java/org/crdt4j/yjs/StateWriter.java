@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs;
 
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
 import org.crdt4j.yjs.wire.UpdateWriter;
@@ -81,7 +81,8 @@ final class StateWriter {
 
     /** Returns everything that a peer with this state vector lacks, including waiting items. */
     byte[] since(byte @Nullable [] vector, int version) {
-        Map<Long, Integer> seen = vector == null ? Map.of() : readVector(new ByteInput(vector), store.clients::containsKey);
+        Map<Long, Integer> seen =
+                vector == null ? Map.of() : readVector(new ByteInput(vector), store.clients::containsKey);
         List<ClientItems> grown = new ArrayList<>();
         Map<ClientItems, Ranges> deleted = new HashMap<>();
         for (ClientItems client : store.clients.values()) {

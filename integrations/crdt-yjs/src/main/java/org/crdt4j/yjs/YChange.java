@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs;
 
-import org.jspecify.annotations.Nullable;
-import org.crdt4j.error.LimitExceededException;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.crdt.RichTextChange;
 import org.crdt4j.crdt.TextChange;
+import org.crdt4j.error.LimitExceededException;
+import org.jspecify.annotations.Nullable;
 
 /** The changes of one transaction in a document. Immutable. */
 public final class YChange {
@@ -29,7 +29,11 @@ public final class YChange {
     }
 
     private YChange(
-            byte[] update, boolean local, @Nullable List<YTypeChange> types, Map<Long, Integer> clocks, boolean isDeletion) {
+            byte[] update,
+            boolean local,
+            @Nullable List<YTypeChange> types,
+            Map<Long, Integer> clocks,
+            boolean isDeletion) {
         this.isDeletion = isDeletion;
         this.clocks = Map.copyOf(clocks);
         this.update = update;
@@ -87,7 +91,8 @@ public final class YChange {
      */
     public List<YTypeChange> types() {
         if (types == null) {
-            throw new LimitExceededException("describing this change takes more than " + ReportSize.LIMIT + " bytes of heap: read the document instead");
+            throw new LimitExceededException("describing this change takes more than " + ReportSize.LIMIT
+                    + " bytes of heap: read the document instead");
         }
         return types;
     }

@@ -216,7 +216,8 @@ public final class YText extends YType {
         return Collections.unmodifiableList(runs);
     }
 
-    private static void flush(StringBuilder text, Map<String, @Nullable Object> attributes, List<Run> runs, ReportSize size) {
+    private static void flush(
+            StringBuilder text, Map<String, @Nullable Object> attributes, List<Run> runs, ReportSize size) {
         if (text.length() > 0) {
             runs.add(new Run(text.toString(), copy(attributes, size)));
             text.setLength(0);

@@ -46,7 +46,11 @@ final class ReportSizeTest {
         }
         document.onChange(changes::add);
         document.apply(peer.encode());
-        changes.get(0).text("notes").text().splices().forEach(splice -> shown.replace(splice.index(), splice.index() + splice.removed(), splice.inserted()));
+        changes.get(0)
+                .text("notes")
+                .text()
+                .splices()
+                .forEach(splice -> shown.replace(splice.index(), splice.index() + splice.removed(), splice.inserted()));
         assertEquals("a+b".repeat(300), shown.toString());
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
-import org.springframework.expression.spel.standard.SpelExpressionParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 
 /** What an application with the actuator tells of its replica. */
 final class ActuatorTest {
@@ -76,9 +76,7 @@ final class ActuatorTest {
             Replica replica = application.getBean(Replica.class);
             assertThrows(RuntimeException.class, () -> replica.counter("visits").increment());
             assertEquals("DOWN", health(application, "status.code"));
-            assertEquals(
-                    replica.storageFailure().orElseThrow(),
-                    health(application, "details['storageFailure']"));
+            assertEquals(replica.storageFailure().orElseThrow(), health(application, "details['storageFailure']"));
         }
     }
 }

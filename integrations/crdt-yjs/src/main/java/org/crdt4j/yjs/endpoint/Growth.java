@@ -103,8 +103,8 @@ final class Growth {
             byte[] encoded = present.encode();
             return new Measurement(encoded.length, UpdateSize.ofDocument(present, encoded));
         });
-        boolean isAdmitted =
-                fits(before.heap, size, limits.fillableHeapBytes()) && (!inserts || fitsEncoded(before.encoded, update));
+        boolean isAdmitted = fits(before.heap, size, limits.fillableHeapBytes())
+                && (!inserts || fitsEncoded(before.encoded, update));
         heap.set(before.heap + (isAdmitted ? size.growth() : 0));
         return isAdmitted;
     }

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import org.crdt4j.yjs.YDocument;
-import org.crdt4j.yjs.UpdateSize;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.yjs.UpdateSize;
+import org.crdt4j.yjs.YDocument;
 
 /** What editors may send. Immutable. */
 public final class YLimits {
 
     private static final int LARGEST_DOCUMENT = 1 << 30;
-    private static final YLimits DEFAULTS = new YLimits(16 << 20, 0, 60_000, 100, Runtime.getRuntime().maxMemory() / 4);
+    private static final YLimits DEFAULTS =
+            new YLimits(16 << 20, 0, 60_000, 100, Runtime.getRuntime().maxMemory() / 4);
 
     private final int documentBytes;
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import org.crdt4j.yjs.UpdateSize;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Collections;
@@ -14,6 +13,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.crdt4j.yjs.DeletedDocumentException;
+import org.crdt4j.yjs.UpdateSize;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.jspecify.annotations.Nullable;
@@ -268,7 +268,8 @@ public final class YSession implements AutoCloseable {
     private boolean applyIfThereIsRoom(byte[] update, boolean isAnswer, Editor author) {
         if (isFull && !isAnswer) {
             sender.documentMayHaveRoom();
-            if (!Growth.onlyDeletes(update)) { // It could only wait for the refused one. It comes again with the next answer.
+            if (!Growth.onlyDeletes(
+                    update)) { // It could only wait for the refused one. It comes again with the next answer.
                 return false;
             }
         }
@@ -308,7 +309,8 @@ public final class YSession implements AutoCloseable {
         if (isFull && !isAnswer) {
             return;
         }
-        sender.documentIsFull(room.rooms.nanoTime.getAsLong() + Sender.RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length);
+        sender.documentIsFull(
+                room.rooms.nanoTime.getAsLong() + Sender.RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length);
         if (mayPass) {
             sender.documentMayHaveRoom();
         }
