@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -23,17 +24,16 @@ import org.crdt4j.replica.Storage;
 import org.crdt4j.spring.snippets.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.aot.generate.DefaultGenerationContext;
-import org.springframework.aot.generate.InMemoryGeneratedFiles;
-import org.springframework.aot.generate.NameGenerator;
-import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.aot.generate.GenerationContext;
+import org.springframework.aot.hint.ExecutableMode;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.TypeHint;
 import org.springframework.beans.factory.aot.AotServices;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.javapoet.ClassName;
 
 /** What beans find when they start. */
 final class StartupTest {
@@ -155,15 +155,22 @@ final class StartupTest {
                     .getPropertySources()
                     .addFirst(new MapPropertySource("test", Map.of("crdt4j.values.100", Order.class.getName())));
             context.refresh();
-            DefaultGenerationContext generation = new DefaultGenerationContext(
-                    new NameGenerator(ClassName.get(getClass())), new InMemoryGeneratedFiles());
+            // Spring 6 and 7 have no constructor of a context in common.
+            RuntimeHints collected = new RuntimeHints();
+            GenerationContext generation = (GenerationContext) Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {GenerationContext.class},
+                    (proxy, method, arguments) -> collected);
             AotServices.factories().load(BeanFactoryInitializationAotProcessor.class).stream()
                     .filter(ValueHints.class::isInstance)
                     .forEach(hints ->
                             hints.processAheadOfTime(context.getBeanFactory()).applyTo(generation, null));
-            assertTrue(RuntimeHintsPredicates.reflection()
-                    .onMethodInvocation(Order.class, "item")
-                    .test(generation.getRuntimeHints()));
+            assertTrue(collected
+                    .reflection()
+                    .typeHints()
+                    .filter(type -> type.getType().getName().equals(Order.class.getName()))
+                    .flatMap(TypeHint::methods)
+                    .anyMatch(method -> method.getName().equals("item") && method.getMode() == ExecutableMode.INVOKE));
         }
     }
 }
