@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
@@ -429,6 +430,12 @@ public final class ReplicaLog {
     @InternalApi
     public VersionVector check(byte[] upload, Predicate<ReplicaId> mayWrite) {
         return lastEventsIn(lock.reading(() -> checked(List.of(upload), mayWrite)));
+    }
+
+    /** Returns the events of an upload that have a type or a class which is not known here. */
+    @InternalApi
+    public CausalContext unreadableIn(byte[] upload) {
+        return lock.reading(() -> new UploadCheck(state, unreadable, origin -> false).unreadableIn(upload));
     }
 
     /** Returns the last event of each origin in an upload. Takes no lock, and decodes no content. */

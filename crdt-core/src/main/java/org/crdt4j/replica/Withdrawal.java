@@ -2,16 +2,25 @@
 package org.crdt4j.replica;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.past.Restoring;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upload.PushJoin;
+import org.crdt4j.replica.upload.Repeating;
 import org.crdt4j.replica.upload.Withdrawing;
 
 /**
@@ -47,6 +56,30 @@ public final class Withdrawal {
     @InternalApi
     public record Parts(List<byte[]> confirmed, List<byte[]> unsent) {}
 
+    /**
+     * A change or a transaction that a server lacks.
+     *
+     * @param objects the names of the application's objects that it changes
+     * @param bytes the size of its content
+     * @param isTooLarge whether it has a value that no upload can take
+     */
+    @InternalApi
+    public record Change(CausalContext events, Set<String> objects, long bytes, boolean isTooLarge) {}
+
+    /**
+     * Withdrawn changes as an event of a new identity, which can be uploaded at any later time.
+     *
+     * @param withdrawn the events that it repeats
+     * @param from the events that a server needs before it
+     * @param to that version with its own events
+     * @param opening the first event of that identity, which is empty. It is stored with the withdrawal, so that the push can never be taken
+     *     beside the changes that it repeats
+     */
+    @InternalApi
+    @SuppressWarnings("ArrayRecordComponent") // the arrays are neither copied nor compared
+    public record Repetition(
+            CausalContext withdrawn, VersionVector from, VersionVector to, byte[] opening, byte[] push) {}
+
     private final Replica replica;
     private final Withdrawing withdrawing;
 
@@ -80,6 +113,70 @@ public final class Withdrawal {
                         plan.replacements()));
     }
 
+    /**
+     * Returns the changes that a server lacks, in their order; none if some are known only as a state.
+     *
+     * @param maxBytes the size of the largest value that the server takes
+     * @param stored as for {@link ReplicaLog#upload}
+     */
+    public List<Change> unsent(VersionVector seen, int maxBytes, Supplier<List<byte[]>> stored) {
+        ReplicaState state = replica.state();
+        return ReplicaLog.of(replica)
+                .atomically(() -> seen.covers(state.version())
+                        ? List.of()
+                        : replica.uploads().knownPushes(state.received().complete(seen), stored).stream()
+                                .map(push -> changeOf(push, maxBytes))
+                                .toList());
+    }
+
+    private Change changeOf(Message.AnyPush push, int maxBytes) {
+        Set<String> objects = new HashSet<>();
+        long bytes = 0;
+        for (Message.Part part : push.parts()) {
+            objects.add(part.row().name());
+            bytes += part.row().content().length;
+        }
+        objects.remove(Withdrawing.EMPTY_NAME);
+        CausalContext events = CausalContext.ofInterval(push.origin(), push.first(), push.last());
+        return new Change(events, objects, bytes, withdrawing.hasValueAbove(push, maxBytes));
+    }
+
+    /** Whether the push of a {@link Repetition} has a value above some size. Takes no lock. */
+    public boolean hasValueAbove(byte[] push, int maxBytes) {
+        return PushJoin.pushesIn(replica.state().codec().decode(MessageFormat.INSTANCE, push)).stream()
+                .anyMatch(each -> withdrawing.hasValueAbove(each, maxBytes));
+    }
+
+    /**
+     * Makes the changes of a plan again, one repetition for each object or for those that transactions connect. Changes nothing.
+     *
+     * @param log all messages of the replica, with earlier replacements in their places
+     * @param empty a new replica with the same settings, into which the log is read
+     * @param identities supplies unused identities
+     * @return empty if a type cannot be given a value by new changes
+     */
+    public Optional<List<Repetition>> repeat(
+            Plan plan, List<byte[]> log, Replica empty, Supplier<ReplicaId> identities) {
+        return ReplicaLog.of(replica).atomically(() -> {
+            replay(log, plan.replacements(), empty);
+            if (!replica.version().covers(empty.version())) {
+                throw new IllegalStateException("'" + replica.name() + "' has not read all of its log yet");
+            }
+            List<byte[]> pushes = plan.groups().stream()
+                    .flatMap(group -> group.pushes().stream())
+                    .toList();
+            try {
+                return Optional.of(new Repeating(replica.state(), empty.state())
+                        .repeat(pushes, identities).stream()
+                                .map(each -> new Repetition(
+                                        each.withdrawn(), each.from(), each.to(), each.opening(), each.push()))
+                                .toList());
+            } catch (Restoring.Impossible | LimitExceededException cannotBeRepeated) {
+                return Optional.empty();
+            }
+        });
+    }
+
     /** Divides a log at the version of a server. Returns nothing if it has some unsent events only as a part of a state. Takes no lock. */
     public Optional<Parts> divide(List<byte[]> log, VersionVector confirmed) {
         List<byte[]> others = new ArrayList<>();
@@ -106,17 +203,22 @@ public final class Withdrawal {
      */
     public void apply(List<byte[]> log, List<byte[]> replacements, Replica empty) {
         ReplicaLog.of(replica).atomically(() -> {
-            ReplicaState state = replica.state();
-            Set<String> names = withdrawing.objectsOf(log, replacements);
-            names.forEach(name -> state.objects().named(name).stream()
-                    .filter(ObjectEntry::isReadable)
-                    .forEach(entry -> empty.objects.know(entry.type())));
-            replacing(replacements).apply(log).forEach(ReplicaLog.of(empty)::replayOne);
-            if (!empty.version().covers(replica.version())) {
-                throw new IllegalStateException("the log of '" + replica.name() + "' lacks some of its changes");
-            }
-            replica.objects.rewind(state, names, empty.state().objects());
+            Set<String> names = replay(log, replacements, empty);
+            replica.objects.rewind(replica.state(), names, empty.state().objects());
             return true;
         });
+    }
+
+    /* returns the names of the objects that the replacements concern */
+    private Set<String> replay(List<byte[]> log, List<byte[]> replacements, Replica empty) {
+        Set<String> names = withdrawing.objectsOf(log, replacements);
+        names.forEach(name -> replica.state().objects().named(name).stream()
+                .filter(ObjectEntry::isReadable)
+                .forEach(entry -> empty.objects.know(entry.type())));
+        replacing(replacements).apply(log).forEach(ReplicaLog.of(empty)::replayOne);
+        if (!empty.version().covers(replica.version())) {
+            throw new IllegalStateException("the log of '" + replica.name() + "' lacks some of its changes");
+        }
+        return names;
     }
 }

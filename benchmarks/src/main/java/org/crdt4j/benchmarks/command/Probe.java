@@ -49,7 +49,7 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
             new Probe("bytes for peers that are behind", ChangeProbe.class.getName(), List.of(), 10);
 
     /** All workloads of clients. */
-    static final Probe CLIENTS = clients(List.of("paper", "reconnect", "relay", "crowd"));
+    static final Probe CLIENTS = clients(List.of("paper", "reconnect", "relay", "rule", "crowd"));
 
     /** W11. */
     static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 95);

@@ -233,6 +233,13 @@ public enum Measure {
     CLIENTS_LOADS(CLIENTS, "reconnect", "loads on both sides with N spaces", "clients-loads", Target.absolute(6)),
     CLIENTS_LISTENER(
             CLIENTS, "relay", "client to client, beside its two commits", "clients-listener", Target.timesFloor(2)),
+    CLIENTS_RULE(
+            CLIENTS,
+            "rule",
+            "an upload to N entries with a rule, beside one to 100",
+            "clients-rule",
+            Target.timesFloor(1.5)),
+    CLIENTS_NO_RULE(CLIENTS, "rule", "an upload to N entries without a rule, beside one to 100", "clients-no-rule"),
     CLIENTS_CROWD_MEDIAN(CLIENTS, "crowd", "client to client among N, median", "clients-crowd-median"),
     CLIENTS_CROWD_P99(CLIENTS, "crowd", "client to client among N, p99", "clients-crowd-p99", Target.absolute(100e6)),
 

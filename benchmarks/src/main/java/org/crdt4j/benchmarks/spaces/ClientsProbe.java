@@ -12,21 +12,27 @@ import org.crdt4j.benchmarks.text.RecordedSession;
 public final class ClientsProbe {
 
     private static final Sizes FULL = new Sizes(
-            RecordedSession.KEYSTROKES, 1_000, 2_000, Duration.ofSeconds(5), new Turns(10, 15, Duration.ofMillis(100)));
+            RecordedSession.KEYSTROKES,
+            1_000,
+            100_000,
+            2_000,
+            Duration.ofSeconds(5),
+            new Turns(10, 15, Duration.ofMillis(100)));
 
     /**
      * How much is measured.
      *
      * @param keystrokes of the paper
      * @param spaces of a client that reconnects; a second one has ten times as many
+     * @param entries of the map that a rule checks
      * @param clients of one server
      * @param period between two changes of each of those
      */
-    record Sizes(int keystrokes, int spaces, int clients, Duration period, Turns turns) {}
+    record Sizes(int keystrokes, int spaces, int entries, int clients, Duration period, Turns turns) {}
 
     private ClientsProbe() {}
 
-    /** Runs the program. Arguments: the file to write, then some of {@code paper}, {@code reconnect}, {@code relay}, {@code crowd}. */
+    /** Runs the program. Arguments: the file to write, then some of {@code paper}, {@code reconnect}, {@code relay}, {@code rule}, {@code crowd}. */
     public static void main(String[] arguments) throws Exception {
         List<String> workloads = List.of(arguments).subList(1, arguments.length);
         try (Postgres database = Postgres.ofEnvironment()) {
@@ -49,6 +55,7 @@ public final class ClientsProbe {
                     entries.addAll(Reconnecting.measure(10 * sizes.spaces));
                 }
                 case "relay" -> entries.addAll(new Delays(database, sizes.turns).clientToClient());
+                case "rule" -> entries.addAll(RuleProbe.measure(sizes.entries, sizes.turns));
                 case "crowd" -> entries.addAll(Crowd.measure(database, sizes.clients, sizes.period));
                 default -> throw new IllegalArgumentException("no workload " + workload);
             }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.spaces;
 
-import java.util.Arrays;
+import com.google.gson.JsonArray;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
+import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
@@ -17,40 +17,26 @@ import org.crdt4j.spaces.sync.Upload;
 import org.crdt4j.spaces.sync.Verdict;
 
 /**
- * Measures a confirmed upload to a map of 100 and of 100,000 entries, with a rule and without one. Stores and network are in memory, so that
- * they do not hide the cost of the rule. The four cases take turns.
+ * Measures a confirmed upload to a large map, with a rule and without one. The floor is the same upload to a map of 100 entries. Stores and
+ * network are in memory, so that they do not hide the cost of the rule.
  */
-public final class RuleProbe {
+final class RuleProbe {
 
-    private static final int WARM_UP = 3_000;
-    private static final int UPLOADS = 3_001;
+    private static final int FEW_ENTRIES = 100;
 
     private RuleProbe() {}
 
-    /** Prints the median times. */
-    public static void main(String[] arguments) {
-        try (Pair small = new Pair(100, true);
-                Pair large = new Pair(100_000, true);
-                Pair smallFloor = new Pair(100, false);
-                Pair largeFloor = new Pair(100_000, false)) {
-            for (int index = -WARM_UP; index < UPLOADS; index++) {
-                for (Pair pair : List.of(small, large, smallFloor, largeFloor)) {
-                    pair.upload(index);
-                }
+    static JsonArray measure(int entries, Turns turns) throws Exception {
+        JsonArray results = new JsonArray();
+        for (Measure measure : List.of(Measure.CLIENTS_RULE, Measure.CLIENTS_NO_RULE)) {
+            boolean hasRule = measure == Measure.CLIENTS_RULE;
+            try (Pair large = new Pair(entries, hasRule);
+                    Pair small = new Pair(FEW_ENTRIES, hasRule)) {
+                results.addAll(
+                        turns.compare(measure, entries, Turns.median(large::upload), Turns.median(small::upload)));
             }
-            print("with a rule", small, large);
-            print("without one", smallFloor, largeFloor);
         }
-    }
-
-    private static void print(String title, Pair small, Pair large) {
-        System.out.printf(
-                Locale.ROOT,
-                "%s: %.0f us with 100 entries, %.0f us with 100,000, ratio %.2f%n",
-                title,
-                small.micros(),
-                large.micros(),
-                large.micros() / small.micros());
+        return results;
     }
 
     /** A server and its client. */
@@ -60,7 +46,7 @@ public final class RuleProbe {
                 Spaces.builder("server").store(new MemoryStore()).open();
         private final SpaceEndpoint endpoint;
         private final Spaces client;
-        private final long[] nanos = new long[UPLOADS];
+        private int uploads;
 
         Pair(int entries, boolean hasRule) {
             server.space("s")
@@ -86,19 +72,15 @@ public final class RuleProbe {
             return isKept && upload.changes().size() == 1 ? Verdict.accept() : Verdict.refuse("the first entry stays");
         }
 
-        /* An upload with a negative index is not counted. */
-        void upload(int index) {
+        /* returns the nanoseconds that it has taken */
+        long upload() {
             Space space = client.space("s");
+            int number = ++uploads;
             long start = System.nanoTime();
             space.sync()
-                    .confirm(() -> space.map("m").put(1 + Math.floorMod(index, 99), index - 2 * UPLOADS))
+                    .confirm(() -> space.map("m").put(1 + number % (FEW_ENTRIES - 1), -number))
                     .join();
-            nanos[Math.max(0, index)] = System.nanoTime() - start;
-        }
-
-        double micros() {
-            Arrays.sort(nanos);
-            return nanos[UPLOADS / 2] / 1e3;
+            return System.nanoTime() - start;
         }
 
         @Override

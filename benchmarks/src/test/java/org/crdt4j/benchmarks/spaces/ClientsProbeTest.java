@@ -26,7 +26,7 @@ class ClientsProbeTest {
                 .toList();
         List<String> workloads =
                 measures.stream().map(Measure::workload).distinct().toList();
-        var sizes = new ClientsProbe.Sizes(1_000, 10, 6, Duration.ofMillis(20), new Turns(0, 1, Duration.ZERO));
+        var sizes = new ClientsProbe.Sizes(1_000, 10, 200, 6, Duration.ofMillis(20), new Turns(0, 1, Duration.ZERO));
         try (Postgres database = new Postgres(PostgresCluster.shared().newSchema())) {
             List<Figure> figures = new Results(ClientsProbe.measure(database, workloads, sizes)).figures();
             assertEquals(

@@ -111,6 +111,15 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return store instanceof DotMap<?, ?> fields && !fields.isPartial();
     }
 
+    /** Whether this has dots, and content above some size that cannot be divided. */
+    boolean hasValueAbove(long maxBytes, Codec codec) {
+        if (!(delta instanceof Causal<?>) || encode(codec).content().length <= maxBytes) {
+            return false;
+        }
+        List<D> halves = delta.halves();
+        return halves.isEmpty() || halves.stream().anyMatch(half -> with(half).hasValueAbove(maxBytes, codec));
+    }
+
     boolean hasOnlyPlaceholders() {
         return delta instanceof Causal<?> && delta.equals(placeholders().delta);
     }

@@ -8,9 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.replica.message.Message;
@@ -64,6 +68,29 @@ public final class UploadCheck {
             }
         }
         return accepted.isEmpty() ? List.of() : List.of(Uploads.message(accepted, state.codec()));
+    }
+
+    /** Returns the events of the pushes in an upload that have a type or a class which is not known here. */
+    public CausalContext unreadableIn(byte[] upload) {
+        checkPlain(upload);
+        MutableCausalContext events = new MutableCausalContext();
+        for (Message.AnyPush push : PushJoin.pushesIn(state.codec().decode(MessageFormat.INSTANCE, upload))) {
+            if (push.last() > reached(push.origin())
+                    && !push.parts().stream().allMatch(part -> isReadable(part.row()))) {
+                events.addInterval(push.origin(), push.first(), push.last());
+            }
+        }
+        return events.snapshot();
+    }
+
+    private boolean isReadable(Message.Row row) {
+        try {
+            checkPlain(row.content());
+            ObjectDelta<?, ?, ?> unused = ObjectDelta.decode(row, entryOf(row).type(), state.codec());
+            return true;
+        } catch (CrdtException refusal) {
+            return !(refusal instanceof IncompatibleTypeException);
+        }
     }
 
     /** Refuses a compressed message: the size of an upload has to limit what it costs. */

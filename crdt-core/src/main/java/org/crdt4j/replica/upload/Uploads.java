@@ -95,7 +95,8 @@ public final class Uploads {
         return pushes.stream().allMatch(push -> isAcceptable(push, wholeBytes)) ? pushes : List.of();
     }
 
-    private List<Message.AnyPush> knownPushes(VersionVector seen, Supplier<List<byte[]>> stored) {
+    /** Returns the pushes that a server lacks; none unless all are known. */
+    public List<Message.AnyPush> knownPushes(VersionVector seen, Supplier<List<byte[]>> stored) {
         CausalContext missing = CausalContext.of(state.version()).minus(CausalContext.of(seen));
         List<Message.AnyPush> pushes = state.history().recent().find(missing);
         return pushes.isEmpty() ? storedPushes(stored.get(), seen) : pushes;

@@ -20,6 +20,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
@@ -193,11 +194,26 @@ public final class Withdrawing {
             }
         }
         if (parts.stream().noneMatch(part -> part.last() == push.last())) {
-            var type = EnableWinsFlag.type();
-            byte[] nothing = codec.plain().encode(type.format(), type.bottom());
-            parts.add(new Message.Part(push.first() - 1, push.last(), Message.Row.ofDelta(EMPTY_NAME, type, nothing)));
+            parts.add(new Message.Part(push.first() - 1, push.last(), emptyRow(codec)));
         }
         return PushJoin.push(push.origin(), push.first(), push.last(), parts);
+    }
+
+    /** Returns the content of an event that changes nothing. */
+    static Message.Row emptyRow(Codec codec) {
+        var type = EnableWinsFlag.type();
+        return Message.Row.ofDelta(EMPTY_NAME, type, codec.plain().encode(type.format(), type.bottom()));
+    }
+
+    /** Whether a push has a value above some size. Only types with dots can tell their values apart. */
+    public boolean hasValueAbove(Message.AnyPush push, int maxBytes) {
+        try {
+            return PushJoin.sizeOf(push) > maxBytes
+                    && Effect.of(push, codec, types).deltas.values().stream()
+                            .anyMatch(delta -> delta.hasValueAbove(maxBytes, codec));
+        } catch (IncompatibleTypeException ofAnotherVersion) {
+            return false;
+        }
     }
 
     /** Returns a function that puts into messages, in the place of each push, the last of some replacements that has its numbers. */

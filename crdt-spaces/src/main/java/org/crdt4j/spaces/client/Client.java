@@ -232,6 +232,9 @@ public final class Client {
                         track.server = null; // the next request asks whether the user may write by now
                     }
                     track.refusal = null; // its cause may be gone
+                    if (edits == Track.NO_EDIT) {
+                        track.heldBack.tryAgain();
+                    }
                     track.isOutdated = true;
                     rounds.consider(track);
                 },

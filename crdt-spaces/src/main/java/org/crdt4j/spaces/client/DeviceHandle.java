@@ -62,7 +62,9 @@ final class DeviceHandle implements DeviceSync {
         }
         Map<Track, CompletableFuture<Void>> parts = new LinkedHashMap<>();
         for (Track track : client.tracks.active()) {
-            if (track.hasUnsent() || client.shelf.awaitsAccess(track.space)) {
+            if (track.hasUnsent()
+                    || client.shelf.awaitsAccess(track.space)
+                    || !client.shelf.heldBack(track.space).isEmpty()) {
                 CompletableFuture<Void> part = new CompletableFuture<>();
                 parts.put(track, part);
                 client.await(track, track.drops.get(), true, Track.NO_EDIT, part);
@@ -91,6 +93,9 @@ final class DeviceHandle implements DeviceSync {
             } else if (client.shelf.awaitsAccess(track.space)) {
                 result.completeExceptionally(new SyncException(track.space, Reasons.STILL_SET_ASIDE));
             }
+            client.shelf.heldBack(track.space).stream()
+                    .findFirst()
+                    .ifPresent(work -> result.completeExceptionally(new SyncException(track.space, work.reason())));
         });
         result.complete(null);
     }

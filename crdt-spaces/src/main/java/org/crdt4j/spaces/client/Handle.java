@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
@@ -17,6 +18,7 @@ import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.sync.SyncStatus;
+import org.jspecify.annotations.Nullable;
 
 /** What the application holds of a space's synchronisation. Thread-safe. */
 final class Handle implements SpaceSync {
@@ -55,9 +57,17 @@ final class Handle implements SpaceSync {
         Track track = client.track(space);
         AtomicReference<CausalContext> made = new AtomicReference<>(CausalContext.empty());
         CompletableFuture<Void> sent = confirm(() -> made.set(eventsOf(changes)), true);
+        return unlessRefused(sent, () -> {
+            CausalContext events = Objects.requireNonNull(made.get());
+            SyncReason refusal = track.refused.reasonFor(events);
+            return refusal == null ? track.heldBack.reasonFor(events) : refusal;
+        });
+    }
+
+    private CompletableFuture<Void> unlessRefused(CompletableFuture<Void> sent, Supplier<@Nullable SyncReason> reason) {
         CompletableFuture<Void> future = new CompletableFuture<>();
         var unused = sent.whenComplete((done, failure) -> {
-            SyncReason refusal = track.refused.reasonFor(Objects.requireNonNull(made.get()));
+            SyncReason refusal = reason.get();
             if (refusal != null || failure != null) { // the server confirms withdrawn events too, without their content
                 future.completeExceptionally(refusal == null ? failure : new SyncException(space, refusal));
             } else {
@@ -81,7 +91,13 @@ final class Handle implements SpaceSync {
 
     @Override
     public CompletableFuture<Void> synced() {
-        return confirm(() -> {}, false);
+        Track track = client.track(space);
+        CompletableFuture<Void> sent = confirm(() -> {}, false);
+        CompletableFuture<Void> future = unlessRefused(
+                sent, () -> sent.isCompletedExceptionally() ? null : track.heldBack.reason(client.shelf.of(space)));
+        var unused = future.whenComplete(
+                (done, failure) -> sent.cancel(false)); // the client forgets a wait that was given up
+        return future;
     }
 
     private CompletableFuture<Void> confirm(Runnable changes, boolean mayJoinUpload) {

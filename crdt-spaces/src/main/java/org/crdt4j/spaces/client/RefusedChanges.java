@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.InitialContent;
 import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.Withdrawal;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the changes of one space that the rule of a server has refused out of that space, and sets them aside. The server has stored nothing
- * of such an upload, so the next one brings the rest. The client's queue owns it, except where a method says otherwise.
+ * of such an upload, so the next one brings the rest. Changes that the server may take later are left to {@link Obstacles}. The client's queue owns it, except where a method says otherwise.
  */
 final class RefusedChanges {
 
@@ -59,8 +61,78 @@ final class RefusedChanges {
                 && emptied.covers(CausalContext.of(version).minus(CausalContext.of(confirmed)));
     }
 
-    /** Withdraws what a server has refused, with the changes that depend on it. Returns false if the space had to leave the device for that. */
-    boolean withdraw(Client client, Track track, List<Frame.RefusedEvents> refused) {
+    /**
+     * Takes the refusal of a part of an upload. Returns false if the space had to leave the device.
+     *
+     * @param named the changes that the server has named as the cause; perhaps none
+     */
+    boolean take(Client client, Track track, VersionVector server, List<Frame.RefusedEvents> named, SyncReason reason) {
+        if (!named.isEmpty() && reason.kind() == SyncReason.Kind.RULE) {
+            track.sendsState = false;
+            return takeOfRule(client, track, server, named);
+        } else if (!named.isEmpty() && !isAsMade && !track.sendsAsMade) {
+            track.sendsAsMade = true;
+            track.dropUpload();
+            return true;
+        }
+        Obstacles.Outcome outcome = named.isEmpty() || !isAsMade
+                ? Obstacles.Outcome.INSEPARABLE
+                : withObstacles(
+                        client,
+                        track,
+                        server,
+                        found -> found.holdBack(named.get(0).events(), reason));
+        if (outcome == Obstacles.Outcome.ALONE || track.sendsState) {
+            track.refuse(reason);
+        } else {
+            track.sendsState = outcome == Obstacles.Outcome.INSEPARABLE;
+            track.dropUpload();
+        }
+        return true;
+    }
+
+    /* The changes of other objects come first. The next upload then shows whether the rule still refuses the initial content. */
+    private boolean takeOfRule(Client client, Track track, VersionVector server, List<Frame.RefusedEvents> refused) {
+        /* This leaves out content that the device has dropped for that of the server. It is taken once nothing else is refused. */
+        CausalContext content = refused.stream()
+                .map(Frame.RefusedEvents::events)
+                .filter(events -> isAsMade && hasInitialEvents(events))
+                .filter(events -> events.origins().stream()
+                        .filter(InitialContent::isInitial)
+                        .allMatch(InitialContent::isContent))
+                .reduce(CausalContext.empty(), CausalContext::join);
+        CausalContext onContent = content.isEmpty()
+                ? content
+                : withObstacles(client, track, server, found -> found.besideInitialContent(content));
+        List<Frame.RefusedEvents> others = refused.stream()
+                .filter(each -> !isAsMade || !(hasInitialEvents(each.events()) || onContent.covers(each.events())))
+                .toList();
+        if (!others.isEmpty()) {
+            return withdraw(client, track, others);
+        }
+        SyncReason reason = reasonOf(refused.get(0));
+        if (withObstacles(client, track, server, found -> found.holdBack(content, reason))
+                == Obstacles.Outcome.HELD_BACK) {
+            track.dropUpload();
+        } else {
+            track.refuse(reason);
+        }
+        return true;
+    }
+
+    private static boolean hasInitialEvents(CausalContext events) {
+        return events.origins().stream().anyMatch(InitialContent::isInitial);
+    }
+
+    private static <R> R withObstacles(Client client, Track track, VersionVector server, Function<Obstacles, R> step) {
+        return client.spaces.use(
+                track.space,
+                loaded -> ReplicaLog.of(loaded.replica())
+                        .atomically(() -> step.apply(new Obstacles(client, track, loaded, server))));
+    }
+
+    /* Withdraws what a rule has refused, with the changes that depend on it. Returns false if the space had to leave the device for that. */
+    private boolean withdraw(Client client, Track track, List<Frame.RefusedEvents> refused) {
         SyncReason first = reasonOf(refused.get(0));
         boolean isPartlyStored = !isAsMade && track.doneBytes > 0;
         track.dropUpload();
@@ -82,19 +154,16 @@ final class RefusedChanges {
         WITHDRAWN,
         /** The changes are known only as a state. All unsent ones are set aside, and the space is fetched again. */
         NOT_SINGLY,
-        /** Other replicas may have the events too, as with initial content. They wait until the server has them or accepts them. */
+        /** Other replicas may have the events too. They wait until the server has them or accepts them. */
         NOT_OWN
     }
 
     /* The work is stored first. If the program ends before the withdrawal is stored, the next refusal replaces that work. */
     private Outcome setAside(Client client, Track track, LoadedSpace loaded, List<Frame.RefusedEvents> refused) {
-        VersionVector confirmed = track.cursor.signed().version();
-        CausalContext unsent = CausalContext.of(loaded.replica().version()).minus(CausalContext.of(confirmed));
+        CausalContext unsent = unconfirmed(track, loaded);
         List<CausalContext> events =
                 isAsMade ? refused.stream().map(Frame.RefusedEvents::events).toList() : List.of(unsent);
-        Predicate<CausalContext> isOwn = some -> unsent.covers(some)
-                && some.origins().stream()
-                        .allMatch(origin -> client.device.key().owns(track.space, origin));
+        Predicate<CausalContext> isOwn = some -> unsent.covers(some) && isOwn(client, track, some);
         if (unsent.isEmpty() || !events.stream().allMatch(isOwn)) {
             return Outcome.NOT_OWN;
         }
@@ -133,7 +202,19 @@ final class RefusedChanges {
         return new SyncReason(SyncReason.Kind.RULE, PrintableText.escape(refused.reason()));
     }
 
-    private static String keyOf(CausalContext events) {
+    /** Returns the events of a space that no server has confirmed. */
+    static CausalContext unconfirmed(Track track, LoadedSpace loaded) {
+        return CausalContext.of(loaded.replica().version())
+                .minus(CausalContext.of(track.cursor.signed().version()));
+    }
+
+    /** Whether this device has made all of some events. */
+    static boolean isOwn(Client client, Track track, CausalContext events) {
+        return events.origins().stream().allMatch(origin -> client.device.key().owns(track.space, origin));
+    }
+
+    /** Returns the key of the work that has some events. */
+    static String keyOf(CausalContext events) {
         ReplicaId origin = events.origin(0);
         return "refused " + origin + " " + events.intervals(0)[0];
     }

@@ -57,9 +57,13 @@ final class Retries {
             after(client, track, Connection.pause(inARow - WITHOUT_PAUSE), () -> isShortPauseOver = true);
         }
         if (refusal.kind() != SyncReason.Kind.READ_ONLY) { // the server tells a client when its access changes
-            Duration pause = FIRST_LONG_PAUSE.multipliedBy(1L << Math.min(inARow - 1, MAX_DOUBLINGS));
-            after(client, track, pause, () -> isLongPauseOver = true);
+            after(client, track, longPause(inARow - 1), () -> isLongPauseOver = true);
         }
+    }
+
+    /** Returns the pause before an attempt without a known cause, after some number of such pauses. */
+    static Duration longPause(int earlier) {
+        return FIRST_LONG_PAUSE.multipliedBy(1L << Math.min(earlier, MAX_DOUBLINGS));
     }
 
     private void after(Client client, Track track, Duration pause, Runnable step) {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.platform.Logger.Level;
@@ -22,12 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** One request for a space, from making the upload to storing the answer. The client's queue owns it. */
 final class Round {
 
-    private static final int PART_BYTES = 256 << 10;
-
-    /* what a request needs beside its upload */
-    private static final int FRAME_BYTES = 1 << 10;
-    private static final int FRAME_BYTES_OF_A_WRITER = 32;
-
     final Track track;
     private final Client client;
 
@@ -43,7 +36,8 @@ final class Round {
     private Frame.@Nullable State state;
     private @Nullable SyncReason explanation;
     private final Download changes;
-    private List<Frame.RefusedEvents> refusedByRule = List.of();
+    /* what the rule of the server has refused, or what the server cannot read */
+    private List<Frame.RefusedEvents> named = List.of();
 
     Round(Client client, Track track) {
         this.client = client;
@@ -87,24 +81,7 @@ final class Round {
             if (track.mayWrite && OwnDefaults.needsNewerServer(client, server, version)) {
                 track.refuse(OwnDefaults.OLD_SERVER);
             } else if (track.mayWrite) {
-                int most = client.connection.maxMessageBytes();
-                int wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * version.size();
-                int partBytes = Math.min(PART_BYTES, most / 4);
-                ReplicaLog log = ReplicaLog.of(loaded.replica());
-                Supplier<List<byte[]>> stored = () -> client.spaces.storedMessages(track.space);
-                track.retries.triedEdits = log.atomically(() -> {
-                    if (client.connection.supports(Capability.RULE) && !track.sendsState) {
-                        track.parts.addAll(log.uploadAsMade(server, partBytes, wholeBytes, stored));
-                    }
-                    track.refused.planned(track, server, loaded.replica().version(), !track.parts.isEmpty());
-                    if (track.parts.isEmpty()) {
-                        track.parts.addAll(
-                                track.sendsState
-                                        ? log.uploadOfState(server, partBytes, wholeBytes)
-                                        : log.upload(server, partBytes, wholeBytes, stored));
-                    }
-                    return track.edits.get();
-                });
+                track.retries.triedEdits = UploadParts.plan(client, track, loaded, server);
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(Reasons.READ_ONLY);
             } else if (!OwnDefaults.coversTheRest(server, version)) {
@@ -112,7 +89,9 @@ final class Round {
             }
             if (track.parts.isEmpty() && track.refusal == null) {
                 track.sentEdits = edits;
-                client.tracks.move(track, track.cursor.withSentUpTo(position));
+                if (!track.heldBack.hasInitialContent()) { // or the next start would not send it
+                    client.tracks.move(track, track.cursor.withSentUpTo(position));
+                }
                 loaded.allSent();
             }
             return false;
@@ -153,19 +132,25 @@ final class Round {
     private void send(Frame.Sync sync) {
         int most = client.connection.maxMessageBytes();
         if (part.length > most / 2 && Frames.encode(sync).length > most) {
-            track.refuse(new SyncReason(
-                    SyncReason.Kind.LIMIT,
-                    "a change of " + part.length + " bytes cannot be divided, and the server takes " + most));
+            Work work = track.heldBack.workIn(part);
+            if (work == null) {
+                track.refuse(UploadParts.tooLarge(client, part.length));
+            } else {
+                track.heldBack.notTaken(work);
+                partDone();
+            }
             track.isOutdated = true;
             client.rounds.ended(this, true);
         } else {
             awaitsAnswer = true;
             changes.announce();
-            if (part.length > 0 && track.refused.bringsBackOnly && client.connection.supports(Capability.RULE)) {
-                client.connection.send(new Frame.BringsBack(track.space));
-            }
-            if (part.length > 0 && !track.refused.isAsMade && client.connection.supports(Capability.RULE)) {
-                client.connection.send(new Frame.OfState(track.space));
+            if (part.length > 0 && track.heldBack.workIn(part) == null && client.connection.supports(Capability.RULE)) {
+                if (track.refused.bringsBackOnly) {
+                    client.connection.send(new Frame.BringsBack(track.space));
+                }
+                if (!track.refused.isAsMade) {
+                    client.connection.send(new Frame.OfState(track.space));
+                }
             }
             client.connection.send(sync);
         }
@@ -179,7 +164,7 @@ final class Round {
 
     /** Takes the events that the answer which follows will refuse. */
     void refused(Frame.Refused refused) {
-        refusedByRule = refused.changes();
+        named = refused.changes();
     }
 
     /** Returns why the server has not answered yet, if it has said so. */
@@ -254,24 +239,24 @@ final class Round {
 
     private void finish(Frame.State answer, VersionVector server) {
         HeldBlocks.discard(client, track);
+        track.heldBack.answered(client, track, server);
+        Work work = track.heldBack.workIn(part);
         boolean hasGoneBack = track.server != null && !server.covers(track.server);
         boolean mayWrite = answer.verdict() != Frame.Verdict.READ_ONLY;
         if (mayWrite != track.mayWrite || hasGoneBack) {
             track.refusal = null;
             track.dropUpload();
+        } else if (work != null) {
+            workAnswered(work, answer);
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY && !track.wasTooEarly) {
             track.dropUpload(); // the next one has the server's time
-        } else if (answer.verdict() == Frame.Verdict.REFUSED && !refusedByRule.isEmpty()) {
-            track.sendsState = false;
-            if (!track.refused.withdraw(client, track, refusedByRule)) {
+        } else if (answer.verdict() == Frame.Verdict.TOO_EARLY) {
+            track.refuse(refusalIn(answer));
+        } else if (answer.verdict() == Frame.Verdict.REFUSED) {
+            if (!track.refused.take(client, track, server, named, refusalIn(answer))) {
                 client.rounds.ended(this, true);
                 return;
             }
-        } else if (answer.verdict() == Frame.Verdict.REFUSED && !track.sendsState) {
-            track.sendsState = true;
-            track.dropUpload();
-        } else if (answer.verdict() == Frame.Verdict.TOO_EARLY || answer.verdict() == Frame.Verdict.REFUSED) {
-            track.refuse(refusalIn(answer));
         } else if (!server.covers(lastEventsOfPart)) { // release 0.3.0 may answer so after a failover
             track.dropUpload();
             pause(Reasons.NOT_STORED);
@@ -298,14 +283,31 @@ final class Round {
         client.rounds.ended(this, true);
     }
 
+    /* Work that the server has taken is gone by now. Only a rule refuses it for good. */
+    private void workAnswered(Work work, Frame.State answer) {
+        if (!named.isEmpty() && refusalIn(answer).kind() == SyncReason.Kind.RULE) {
+            client.shelf.giveUp(work, refusalIn(answer));
+        } else if (client.shelf.of(track.space).contains(work)) {
+            track.heldBack.notTaken(work);
+        }
+        partDone();
+    }
+
     private void partStored(VersionVector server) {
-        track.doneBytes += track.parts.remove().length;
         track.retries.retried = null;
-        if (track.parts.isEmpty() && server.equals(track.uploadFrom)) {
+        if (track.parts.size() == 1 && server.equals(track.uploadFrom)) {
             track.refuse(Reasons.NOT_TAKEN); // the next upload would be the same
-        } else if (track.parts.isEmpty()) {
+        } else {
+            partDone();
+        }
+    }
+
+    private void partDone() {
+        track.doneBytes += track.parts.remove().length;
+        if (track.parts.isEmpty()) {
             track.sentEdits = track.uploadEdits;
             track.sendsState = false;
+            track.sendsAsMade = false;
             track.doneBytes = 0;
             track.totalBytes = 0;
         }

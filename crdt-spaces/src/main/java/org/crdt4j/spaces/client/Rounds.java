@@ -98,6 +98,7 @@ final class Rounds {
             track.retries.succeeded();
         }
         track.retries.schedule(client, track);
+        track.heldBack.schedule(client, track);
         publish(track);
     }
 
@@ -107,7 +108,8 @@ final class Rounds {
             track.isUnchecked = !track.hasUnsent()
                     && track.waiting.isEmpty()
                     && track.cursor.tag() != Frame.NO_TAG
-                    && !client.shelf.awaitsAccess(track.space);
+                    && !client.shelf.awaitsAccess(track.space)
+                    && track.heldBack.reason(client.shelf.of(track.space)) == null;
             track.isOutdated = !track.isUnchecked;
             (track.isUnchecked ? settled : due).add(track);
             publish(track);

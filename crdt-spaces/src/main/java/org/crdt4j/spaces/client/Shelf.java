@@ -105,6 +105,11 @@ final class Shelf {
         return of(space).stream().anyMatch(Work::awaitsAccess);
     }
 
+    /** Returns the work of a space that is {@linkplain Work#isHeldBack held back}, oldest first. */
+    List<Work> heldBack(String space) {
+        return of(space).stream().filter(Work::isHeldBack).toList();
+    }
+
     /** Returns all work that the store has now, oldest first. */
     List<SetAsideWork> list() {
         Store unused = client.spaces.store(); // throws once the spaces are closed
@@ -116,7 +121,14 @@ final class Shelf {
     /** Stores changes of a space that the server does not have. A repeated call with the same key replaces the work. */
     void keep(String space, String key, SyncReason reason, int generation, OwnChanges changes) {
         Edit edit = new Edit();
-        edit.add(space, key, reason, generation, changes);
+        edit.add(space, key, reason, generation, changes, false);
+        write(edit);
+    }
+
+    /** Like {@link #keep}, for pieces of work that are {@linkplain Work#isHeldBack held back}, by their keys. */
+    void holdBack(String space, SyncReason reason, int generation, Map<String, OwnChanges> pieces) {
+        Edit edit = new Edit();
+        pieces.forEach((key, changes) -> edit.add(space, key, reason, generation, changes, true));
         write(edit);
     }
 
@@ -140,7 +152,8 @@ final class Shelf {
                 "generation " + head.generation(),
                 reason,
                 track.cursor.signed().generation(),
-                changes);
+                changes,
+                false);
         return client.spaces.deviceStore().delete(track.space, head, Secrets.SPACE, edit.marks) ? edit : null;
     }
 
@@ -149,13 +162,15 @@ final class Shelf {
         private final Map<String, byte @Nullable []> marks = new HashMap<>();
         private final List<Work> written = new ArrayList<>();
 
-        private void add(String space, String key, SyncReason reason, int generation, OwnChanges changes) {
+        private void add(
+                String space, String key, SyncReason reason, int generation, OwnChanges changes, boolean isHeldBack) {
             if (changes.objects().isEmpty()) {
                 return;
             }
             String mark = PREFIX + UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8));
             Instant now = client.device.time().instant().truncatedTo(ChronoUnit.MILLIS);
-            describe(new Work(mark, space, reason, now, generation, changes.from(), changes.to(), changes.objects()));
+            describe(new Work(
+                    mark, space, reason, now, generation, changes.from(), changes.to(), changes.objects(), isHeldBack));
             marks.put(CHANGES + mark, Entries.pack(changes.messages()));
             marks.put(SURROUNDINGS + mark, Entries.pack(changes.surroundings()));
         }
@@ -204,13 +219,15 @@ final class Shelf {
         }
     }
 
-    private void giveUp(Work work, SyncReason reason) {
+    /** Keeps work with a reason for which it is never sent. */
+    void giveUp(Work work, SyncReason reason) {
         Edit edit = new Edit();
         edit.describe(work.withReason(reason));
         write(edit);
     }
 
-    private byte @Nullable [] changesOf(Work work) {
+    /** Returns the stored changes of some work; null if it was discarded. */
+    byte @Nullable [] changesOf(Work work) {
         return client.spaces.deviceStore().mark(Secrets.SPACE, CHANGES + work.mark());
     }
 

@@ -30,6 +30,7 @@ final class Track {
 
     final String space;
     final RefusedChanges refused = new RefusedChanges();
+    final HeldBack heldBack = new HeldBack();
     final Observed<SyncReport> report;
     final Retries retries = new Retries();
     private final Overview overview;
@@ -98,6 +99,9 @@ final class Track {
     /** Whether the changes were refused as they were made. The present state may pass, since it lacks the values that were removed. */
     boolean sendsState;
 
+    /** Whether the server could not read joined changes. It can name the unreadable ones if it gets them as they were made. */
+    boolean sendsAsMade;
+
     /** What is left of an upload, the version from which it was made, and the progress of that or of a download. */
     final Deque<byte[]> parts = new ArrayDeque<>(0);
 
@@ -118,9 +122,9 @@ final class Track {
         this.space = space;
         this.callbacks = callbacks;
         this.overview = overview;
-        boolean awaitsAccess = setAside.stream().anyMatch(Work::awaitsAccess);
-        State state = offline != null ? State.OFFLINE : awaitsAccess ? State.SENDING : State.RECEIVING;
-        report = new Observed<>(report(state, awaitsAccess, 0, 0, offline, false, setAside.size()), callbacks);
+        boolean isUnsent = setAside.stream().anyMatch(work -> work.awaitsAccess() || work.isHeldBack());
+        State state = offline != null ? State.OFFLINE : isUnsent ? State.SENDING : State.RECEIVING;
+        report = new Observed<>(report(state, isUnsent, 0, 0, offline, false, setAside.size()), callbacks);
         overview.update(space, report.get());
     }
 
@@ -174,10 +178,12 @@ final class Track {
         statusLock.lock();
         try {
             boolean awaitsAccess = setAside.stream().anyMatch(Work::awaitsAccess);
+            SyncReason whyHeldBack = heldBack.reason(setAside);
             boolean hasLateEdits = editsSetAside != NO_EDIT && editsSetAside != edits.get();
-            boolean isUnsent = hasUnsent() || !parts.isEmpty() || awaitsAccess || hasLateEdits;
+            boolean isUnsent = hasUnsent() || !parts.isEmpty() || awaitsAccess || hasLateEdits || whyHeldBack != null;
             SyncReason refused = refusal == null && isUnsent ? retries.retried : refusal;
             refused = refused == null && awaitsAccess ? refusalOfWork : refused;
+            refused = refused == null ? whyHeldBack : refused;
             SyncReason reason;
             State state;
             if (isDenied) {
@@ -238,6 +244,8 @@ final class Track {
         retries.retried = null;
         wasTooEarly = false;
         sendsState = false;
+        sendsAsMade = false;
+        heldBack.tryAgain();
     }
 
     void refuse(SyncReason reason) {

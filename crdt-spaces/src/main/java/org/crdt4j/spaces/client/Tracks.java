@@ -149,6 +149,7 @@ final class Tracks {
         track.cursor = cursor;
         track.hasSynced = cursor.hasAnswer();
         track.dropReason = reason;
+        track.heldBack.dropped();
         track.startOver();
         track.isOutdated = true;
     }

@@ -20,6 +20,7 @@ import org.crdt4j.spaces.sync.SyncReason;
  * @param generation of the space at the server; -1 if the device has never had an answer
  * @param base the version on which the changes were made
  * @param end the version to which they lead
+ * @param isHeldBack whether the client sends them by itself as soon as the server can take them
  */
 record Work(
         String mark,
@@ -29,7 +30,8 @@ record Work(
         int generation,
         VersionVector base,
         VersionVector end,
-        Set<String> objects) {
+        Set<String> objects,
+        boolean isHeldBack) {
 
     private static final int FORMAT = 1;
 
@@ -38,8 +40,9 @@ record Work(
         return reason.kind() == SyncReason.Kind.NO_ACCESS;
     }
 
+    /** Returns this work as one that is not held back. */
     Work withReason(SyncReason newReason) {
-        return new Work(mark, space, newReason, time, generation, base, end, objects);
+        return new Work(mark, space, newReason, time, generation, base, end, objects, false);
     }
 
     byte[] toBytes() {
@@ -49,7 +52,7 @@ record Work(
         VersionDiff.between(base, end).write(out);
         out.count(objects.size());
         objects.forEach(out::text);
-        return out.toBytes();
+        return out.count(isHeldBack ? 1 : 0).toBytes();
     }
 
     static Work of(Store.Mark mark) {
@@ -75,6 +78,15 @@ record Work(
         for (int left = in.count(size); left > 0; left--) {
             objects.add(in.text(size));
         }
-        return new Work(mark, space, reason, time, generation, base, end, Collections.unmodifiableSet(objects));
+        return new Work(
+                mark,
+                space,
+                reason,
+                time,
+                generation,
+                base,
+                end,
+                Collections.unmodifiableSet(objects),
+                in.count(1) == 1);
     }
 }

@@ -4,8 +4,10 @@ package org.crdt4j.spaces.loaded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Withdrawal;
@@ -66,6 +68,14 @@ public final class DeviceLog {
     /** Finds the pushes of some refused events and of those that depend on them; empty if the log no longer has the unsent ones singly. */
     public Optional<Withdrawal.Plan> plan(CausalContext unsent, List<CausalContext> refused) {
         return withdrawal.plan(withdrawal.replacing(replacements).apply(asWritten()), unsent, refused);
+    }
+
+    /** Makes the changes of a plan again under new identities, and changes nothing. Empty if their types cannot do that. */
+    public Optional<List<Withdrawal.Repetition>> repeat(
+            Withdrawal.Plan plan, Settings settings, Supplier<ReplicaId> identities) {
+        try (Replica empty = settings.replica(loaded.name()).open()) {
+            return withdrawal.repeat(plan, changes(), empty, identities);
+        }
     }
 
     /** Takes the events of a plan out of the space, and has the store record that. */

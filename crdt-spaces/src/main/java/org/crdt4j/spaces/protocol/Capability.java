@@ -17,6 +17,8 @@ public enum Capability {
     /** The server may send {@link Frame.Refused}, and takes {@link Frame.BringsBack} and {@link Frame.OfState}. It offers this only if it has a rule for uploads. */
     RULE(21),
 
+    /** The server may name in a {@link Frame.Refused} the changes whose types or classes it does not know. */
+    UNREADABLE(22),
     /** The server may send {@link Frame.Reason}. */
     REASONS(0),
 

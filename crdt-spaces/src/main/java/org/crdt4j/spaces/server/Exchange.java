@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
@@ -203,7 +204,12 @@ final class Exchange {
             }
             afterUpload = loaded.replica().version();
         } catch (CrdtException | IllegalArgumentException failure) {
-            refuse(new SyncReason(kindOf(failure), String.valueOf(failure.getMessage())));
+            SyncReason why = new SyncReason(kindOf(failure), String.valueOf(failure.getMessage()));
+            refuse(why);
+            if (why.kind() == Kind.CONFLICTING_CLASSES && session.supports(Capability.UNREADABLE)) {
+                CausalContext events = ReplicaLog.of(loaded.replica()).unreadableIn(upload);
+                session.send(new Frame.Refused(space, List.of(new Frame.RefusedEvents(events, why.message()))));
+            }
         }
     }
 

@@ -6,11 +6,14 @@ import java.util.Set;
 import org.crdt4j.replica.ReplicaObjects;
 
 /**
- * Changes of the user that the server has not stored, and that are no longer part of their space: it was revoked, deleted or reset, or a rule
- * has refused them. They stay in the store of the device, also after a restart, until they are {@linkplain #discard discarded}.
+ * Changes of the user that the server has not stored, and that are no longer part of their space: it was revoked, deleted or reset, a rule
+ * has refused them, or the server cannot take them yet. They stay in the store of the device, also after a restart, until they are sent or
+ * {@linkplain #discard discarded}.
  *
- * <p>Work with the reason {@link SyncReason.Kind#NO_ACCESS} returns to its space and is sent as soon as the user may write again. Other work
- * is never sent; read it, and repeat the changes that the user still wants. Applications do not implement this interface. Thread-safe.
+ * <p>Work with the reason {@link SyncReason.Kind#NO_ACCESS} returns to its space and is sent as soon as the user may write again. Work with a
+ * value that is too large or whose class the server does not know, and work that builds on refused initial content, returns as soon as the
+ * server takes it. Other work is never sent; read it, and repeat the changes that the user still wants. Applications do not implement this
+ * interface. Thread-safe.
  */
 public interface SetAsideWork {
 

@@ -431,13 +431,11 @@ final class UploadRuleTest {
         assertEquals(
                 "clients cannot change 'price' of 'job/1'",
                 ann.await("new", SyncStatus.State.REFUSED).reason());
+        Line.until(() -> server.space("new").set("tags").contains("mine"));
         assertFalse(server.space("new").document("job/1").exists());
 
         server.space("new").initialize(defaults);
-        Line.until(() -> {
-            ann.cable().fire(delay -> delay.toSeconds() < 5);
-            return server.space("new").set("tags").contains("mine");
-        });
+        ann.await("new", SyncStatus.State.STORED);
         assertEquals(ROOF, job(ann.synced("new")));
         assertEquals(List.of(), space.sync().setAside());
     }

@@ -3,22 +3,34 @@ package org.crdt4j.jdbc;
 
 import static org.crdt4j.faults.Line.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
+import org.crdt4j.faults.Processes;
 import org.crdt4j.jdbc.testing.PostgresCluster;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.SpacesBuilder;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Presence;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncStatus;
+import org.crdt4j.spaces.sync.UploadRule;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients of two servers that share only a database. */
 @Tag("slow")
 final class ClientsOnPostgresTest {
+
+    record Job(String title, String price) {}
 
     @Test
     void changesPresenceAndRevocationsPassBetweenServers() {
@@ -48,6 +60,45 @@ final class ClientsOnPostgresTest {
             first.endpoint().accessChanged("list");
             bob.await("list", SyncStatus.State.DENIED);
             assertEquals(0, bob.space("list").counter("n").value());
+        } finally {
+            fixtures.close();
+        }
+    }
+
+    @Test
+    void whatARuleRefusesReachesNeitherTheDatabaseNorAnotherServer() {
+        Fixtures.assumePostgres();
+        String url = PostgresCluster.shared().newSchema();
+        Fixtures fixtures = new Fixtures();
+        try (Devices devices = new Devices()) {
+            UnaryOperator<SpaceEndpoint.Builder<String>> rule =
+                    endpoint -> endpoint.rule(UploadRule.readOnly("job", Job.class, "price"));
+            Store database = fixtures.listening(url);
+            Devices.Server first = devices.server(database, this::polling, rule);
+            Devices.Server second = devices.server(fixtures.listening(url), this::polling, rule);
+            Space office = second.space("s");
+            Processes.done(office.confirm(() -> office.document("job").write(new Job("roof", "100"))));
+            Device ann = devices.device("ann", first);
+            var job = ann.synced("s").document("job");
+            ann.goOffline("s");
+            job.write(new Job("roof", "a bargain"));
+            job.write(new Job("gutter", "a bargain"));
+            Processes.done(office.confirm(() -> office.document("job").write(new Job("roof", "300"))));
+            ann.goOnline();
+
+            Job wanted = new Job("gutter", "300");
+            assertEquals(wanted, ann.synced("s").document("job").read(Job.class));
+            assertEquals(
+                    wanted,
+                    devices.device("bob", second).synced("s").document("job").read(Job.class));
+            assertEquals(
+                    List.of(SyncReason.Kind.RULE),
+                    ann.space("s").sync().setAside().stream()
+                            .map(work -> work.reason().kind())
+                            .toList());
+            for (Store.Entry entry : database.read("s", 0).entries()) {
+                assertFalse(new String(entry.data(), StandardCharsets.ISO_8859_1).contains("bargain"));
+            }
         } finally {
             fixtures.close();
         }

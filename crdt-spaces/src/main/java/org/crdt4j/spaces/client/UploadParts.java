@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.Withdrawal;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.protocol.Capability;
+import org.crdt4j.spaces.sync.SyncReason;
+
+/** Makes the upload of one space. Only the client's queue calls it. */
+final class UploadParts {
+
+    private static final int PART_BYTES = 256 << 10;
+
+    /* what a request needs beside its upload */
+    private static final int FRAME_BYTES = 1 << 10;
+    private static final int FRAME_BYTES_OF_A_WRITER = 32;
+
+    private UploadParts() {}
+
+    /** Returns the size above which the connected server takes no part, and therefore no value. */
+    static int largest(Client client) {
+        int most = client.connection.maxMessageBytes();
+        return Math.max(most / 4, most - FRAME_BYTES);
+    }
+
+    /** Returns the reason for a change of some size that the connected server does not take. */
+    static SyncReason tooLarge(Client client, long bytes) {
+        return new SyncReason(
+                SyncReason.Kind.LIMIT,
+                "a change of " + bytes + " bytes cannot be divided, and the server takes "
+                        + client.connection.maxMessageBytes());
+    }
+
+    /** Gives a track the parts that a server with some version lacks, or else a refusal. Returns the count of the local changes then. */
+    static long plan(Client client, Track track, LoadedSpace loaded, VersionVector server) {
+        OptionalLong edits = OptionalLong.empty();
+        while (!edits.isPresent()) {
+            edits = ReplicaLog.of(loaded.replica())
+                    .atomically(() -> tryToPlan(client, track, loaded, server)
+                            ? OptionalLong.of(track.edits.get())
+                            : OptionalLong.empty());
+        }
+        return edits.getAsLong();
+    }
+
+    /* Returns false if it has held changes back. The log shows that only once the lock of the replica is free. */
+    private static boolean tryToPlan(Client client, Track track, LoadedSpace loaded, VersionVector server) {
+        Obstacles obstacles = new Obstacles(client, track, loaded, server);
+        VersionVector beyondWaiting = track.heldBack.beyondWaiting(server, obstacles.unsent);
+        List<Withdrawal.Change> tooLarge = obstacles.unsent.stream()
+                .filter(change ->
+                        change.isTooLarge() && !CausalContext.of(beyondWaiting).covers(change.events()))
+                .toList();
+        if (!tooLarge.isEmpty()) {
+            SyncReason reason = tooLarge(client, tooLarge.get(0).bytes());
+            Obstacles.Outcome outcome = obstacles.holdBack(Obstacles.eventsOf(tooLarge), reason);
+            if (outcome == Obstacles.Outcome.ALONE) {
+                track.refuse(reason);
+                return true;
+            } else if (outcome == Obstacles.Outcome.HELD_BACK) {
+                return false;
+            }
+        }
+        List<byte[]> work = track.heldBack.dueParts(client, track, loaded); // first, since it may change the space
+        addChanges(client, track, loaded, beyondWaiting);
+        track.parts.addAll(work);
+        return true;
+    }
+
+    private static void addChanges(Client client, Track track, LoadedSpace loaded, VersionVector from) {
+        int most = client.connection.maxMessageBytes();
+        int wholeBytes = most
+                - FRAME_BYTES
+                - FRAME_BYTES_OF_A_WRITER * loaded.replica().version().size();
+        int partBytes = Math.min(PART_BYTES, most / 4);
+        ReplicaLog log = ReplicaLog.of(loaded.replica());
+        Supplier<List<byte[]>> stored = () -> client.spaces.storedMessages(track.space);
+        if ((client.connection.supports(Capability.RULE) || track.sendsAsMade) && !track.sendsState) {
+            track.parts.addAll(log.uploadAsMade(from, partBytes, wholeBytes, stored));
+        }
+        track.refused.planned(track, from, loaded.replica().version(), !track.parts.isEmpty());
+        if (track.parts.isEmpty()) {
+            track.parts.addAll(
+                    track.sendsState
+                            ? log.uploadOfState(from, partBytes, wholeBytes)
+                            : log.upload(from, partBytes, wholeBytes, stored));
+        }
+    }
+}

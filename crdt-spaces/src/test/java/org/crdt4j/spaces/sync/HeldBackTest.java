@@ -1,0 +1,395 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.done;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.document.MergeById;
+import org.crdt4j.faults.Cable;
+import org.crdt4j.faults.Devices;
+import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.faults.Processes;
+import org.crdt4j.replica.Transaction;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.SpaceEndpoint;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.sync.SyncReason.Kind;
+import org.crdt4j.spaces.sync.SyncStatus.State;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A change that the server cannot take for now holds back only what depends on it, and goes up by itself when the server can. */
+@Tag("slow")
+final class HeldBackTest {
+
+    record Badge(String name) {}
+
+    record Page(String id, String text) {}
+
+    record Book(String title, @MergeById("id") List<Page> pages) {}
+
+    private static final Codec WITH_BADGES =
+            Codec.builder().register(Badge.class, 100).build();
+    private static final Badge GOLD = new Badge("gold");
+    private static final String LARGE = "x".repeat(100_000);
+
+    private final Devices devices = new Devices();
+    private final MemoryStore database = new MemoryStore();
+    private final MemoryStore file = new MemoryStore();
+    private volatile boolean isPriceProtected = true;
+    private Server server = older(endpoint -> endpoint);
+    private Cable cable = new Cable(server.endpoint());
+    private Spaces app = open();
+    private Space space = app.space("s");
+
+    @AfterEach
+    void close() {
+        app.close();
+        devices.close();
+    }
+
+    private Server older(UnaryOperator<SpaceEndpoint.Builder<String>> more) {
+        return devices.server(
+                database, settings -> settings, endpoint -> more.apply(endpoint.maxMessageBytes(64 << 10)));
+    }
+
+    private Server newer(UnaryOperator<SpaceEndpoint.Builder<String>> more) {
+        return devices.server(database, settings -> settings.codec(WITH_BADGES), more);
+    }
+
+    private SpaceEndpoint.Builder<String> withRule(SpaceEndpoint.Builder<String> endpoint) {
+        return endpoint.rule(
+                (user, upload) -> isPriceProtected && upload.names().contains("price")
+                        ? Verdict.refuse("the office sets it")
+                        : Verdict.accept());
+    }
+
+    private Spaces open() {
+        return Spaces.builder("app")
+                .store(file)
+                .codec(WITH_BADGES)
+                .server(cable, () -> "ann")
+                .patience(Processes.LONG)
+                .open();
+    }
+
+    /* The app starts without a network, makes some changes, and starts again with a server. */
+    private void restart(Server next, Runnable offline) {
+        server = next;
+        for (boolean isOnline : List.of(false, true)) {
+            app.close();
+            cable = new Cable(server.endpoint());
+            if (!isOnline) {
+                cable.cut();
+            }
+            app = open();
+            if (!isOnline) {
+                space = app.space("s");
+                offline.run();
+            }
+        }
+        space = app.space("s");
+    }
+
+    private void offline(Runnable changes) {
+        restart(server, changes);
+    }
+
+    /* The app makes no call. */
+    private Space upgrade(Server next) {
+        server = next;
+        cable.leadTo(next.endpoint());
+        cable.cut();
+        cable.mend();
+        until(() -> {
+            cable.fire(delay -> delay.toSeconds() < 3);
+            return !space.sync().status().hasUnsent() && space.sync().status().state() == State.STORED;
+        });
+        return office();
+    }
+
+    private Space office() {
+        return server.space("s");
+    }
+
+    private static Kind failureOf(CompletableFuture<Void> future) {
+        CompletionException failure = assertThrows(CompletionException.class, future::join);
+        return assertInstanceOf(SyncException.class, failure.getCause())
+                .reason()
+                .kind();
+    }
+
+    private void assertWaits(Kind kind) {
+        assertEquals(kind, failureOf(space.sync().synced()));
+        until(() -> space.sync().status().state() == State.REFUSED);
+        assertTrue(space.sync().status().hasUnsent());
+    }
+
+    private List<Set<String>> setAside() {
+        return space.sync().setAside().stream().map(SetAsideWork::objects).toList();
+    }
+
+    @Test
+    void aValueStaysInItsSpaceUntilItIsInTheWay() {
+        assertEquals(
+                Kind.CONFLICTING_CLASSES,
+                failureOf(space.sync().confirm(() -> space.set("badges").add(GOLD))));
+        assertEquals(Set.of(GOLD), space.set("badges").elements());
+        assertEquals(List.of(), setAside());
+
+        done(space.sync().confirm(() -> space.set("badges").add("plain")));
+        assertEquals(Set.of("plain"), office().set("badges").elements());
+        assertEquals(Set.of("plain"), space.set("badges").elements());
+        assertEquals(
+                Set.of(GOLD),
+                space.sync().setAside().get(0).read().set("badges").elements());
+        assertWaits(Kind.CONFLICTING_CLASSES);
+        assertEquals(Kind.CONFLICTING_CLASSES, failureOf(app.sync().sendAll(Processes.LONG)));
+
+        assertEquals(
+                Set.of("plain", GOLD),
+                upgrade(newer(endpoint -> endpoint)).set("badges").elements());
+        assertEquals(Set.of("plain", GOLD), space.set("badges").elements());
+        assertEquals(List.of(), setAside());
+    }
+
+    @Test
+    void aLargeValueGoesUpAfterARestartAndTouchesNoOtherValue() {
+        byte[] photo = new byte[100_000];
+        new Random(1).nextBytes(photo);
+        offline(() -> {
+            space.map("photos").put("before", new byte[] {1});
+            space.map("photos").put("harbour", photo);
+            space.map("photos").put("after", new byte[] {2});
+        });
+        assertWaits(Kind.LIMIT);
+        assertEquals(
+                Set.of("before", "after"), office().map("photos").snapshot().keySet());
+        assertEquals(
+                Set.of("harbour"),
+                space.sync().setAside().get(0).read().map("photos").snapshot().keySet());
+
+        restart(newer(endpoint -> endpoint), () -> {});
+        until(() -> setAside().isEmpty());
+        assertArrayEquals(
+                photo, office().<String, byte[]>map("photos").get("harbour").orElseThrow());
+        assertEquals(3, space.map("photos").size());
+    }
+
+    @Test
+    void aTransactionWithAnUnknownClassWaitsWholeAndCountsOnce() {
+        assertWaitsWhole(GOLD, Kind.CONFLICTING_CLASSES);
+    }
+
+    @Test
+    void aTransactionWithALargeValueWaitsWholeAndCountsOnce() {
+        assertWaitsWhole(LARGE, Kind.LIMIT);
+    }
+
+    private void assertWaitsWhole(Object value, Kind reason) {
+        restart(older(this::withRule), () -> {
+            space.list("list").add("first");
+            space.update(tx -> {
+                tx.list("list").add(value);
+                tx.counter("visits").increment(2);
+                tx.pnCounter("stock").increment(5);
+            });
+            space.list("list").add("last");
+        });
+        assertWaits(reason);
+        assertEquals(List.of("first", "last"), office().list("list").elements());
+        assertEquals(0, office().counter("visits").value());
+        done(space.sync().confirm(() -> {
+            space.counter("visits").increment(10);
+            space.pnCounter("stock").increment(10);
+        }));
+
+        for (Space each : List.of(upgrade(newer(this::withRule)), space)) {
+            assertEquals(List.of("first", value, "last"), each.list("list").elements());
+            assertEquals(12, each.counter("visits").value());
+            assertEquals(15, each.pnCounter("stock").value());
+        }
+        done(app.sync().sendAll(Processes.LONG));
+    }
+
+    @Test
+    void anItemOfAListWaitsWhileTheRestOfItsDocumentGoesUp() {
+        Page one = new Page("1", "one");
+        Page large = new Page("2", LARGE);
+        Page three = new Page("3", "three");
+        offline(() -> {
+            space.document("book").write(new Book("draft", List.of(one)));
+            space.document("book").write(new Book("draft", List.of(one, large)));
+            space.document("book").write(new Book("final", List.of(one, large, three)));
+        });
+        assertWaits(Kind.LIMIT);
+        assertEquals(
+                new Book("final", List.of(one, three)),
+                office().document("book").read(Book.class));
+
+        Book whole = new Book("final", List.of(one, large, three));
+        assertEquals(
+                whole, upgrade(newer(endpoint -> endpoint)).document("book").read(Book.class));
+        assertEquals(whole, space.document("book").read(Book.class));
+    }
+
+    @Test
+    void aLaterWriteWinsAndAnAttemptShowsNothing() {
+        offline(() -> {
+            space.register("cover").assign("old");
+            space.register("cover").assign(GOLD);
+            space.text("note").append("hello");
+        });
+        assertWaits(Kind.CONFLICTING_CLASSES);
+        assertEquals(Optional.of("old"), office().register("cover").value());
+        List<Object> heard = new CopyOnWriteArrayList<>();
+        space.register("cover").onChange(heard::add);
+        assertWaits(Kind.CONFLICTING_CLASSES);
+        assertEquals(List.of(), heard);
+
+        done(space.sync().confirm(() -> space.register("cover").assign("new")));
+        assertEquals(
+                Optional.of("new"),
+                upgrade(newer(endpoint -> endpoint)).register("cover").value());
+        assertEquals(Optional.of("new"), space.register("cover").value());
+    }
+
+    @Test
+    void whatWasCorrectedOrRemovedIsNotHeldBack() {
+        for (Object value : List.of(GOLD, LARGE)) {
+            failureOf(space.sync().confirm(() -> space.register("cover").assign(value)));
+            done(space.sync().confirm(() -> space.register("cover").assign("small")));
+            assertEquals(Optional.of("small"), office().register("cover").value());
+        }
+        offline(() -> {
+            space.map("keys").put(GOLD, 1);
+            space.map("keys").remove(GOLD);
+        });
+        done(space.sync().synced());
+        assertEquals(List.of(), setAside());
+    }
+
+    @Test
+    void valuesThatFitOnlyOneByOneReturnToTheirSpace() {
+        offline(() -> {
+            space.map("photos").put(1, LARGE);
+            space.map("photos").put(2, LARGE + "!");
+            space.text("note").append("hello");
+        });
+        assertWaits(Kind.LIMIT);
+        Space office = upgrade(newer(endpoint -> endpoint.maxMessageBytes(150_000)));
+        assertEquals(Map.of(1, LARGE, 2, LARGE + "!"), office.map("photos").snapshot());
+        assertEquals(List.of(), setAside());
+    }
+
+    @Test
+    void workThatIsDiscardedOrThatARuleRefusesIsNeverSent() {
+        offline(() -> {
+            space.register("price").assign(GOLD);
+            space.register("cover").assign(GOLD);
+            space.text("note").append("hello");
+        });
+        assertWaits(Kind.CONFLICTING_CLASSES);
+        space.sync().setAside().stream()
+                .filter(work -> work.objects().contains("cover"))
+                .forEach(SetAsideWork::discard);
+
+        Space office = upgrade(newer(this::withRule));
+        assertEquals(List.of("note"), office.names("", "", 10));
+        assertEquals(Kind.RULE, space.sync().setAside().get(0).reason().kind());
+        assertEquals(List.of(Set.of("price")), setAside());
+    }
+
+    @Test
+    void aTypeThatCannotRepeatAChangeKeepsItAndLosesNothing() {
+        offline(() -> {
+            space.growOnlySet("seen").add(GOLD);
+            space.text("note").append("hello");
+        });
+        assertWaits(Kind.CONFLICTING_CLASSES);
+        assertEquals(List.of(), setAside());
+        assertEquals("hello", upgrade(newer(endpoint -> endpoint)).text("note").toString());
+    }
+
+    @Test
+    void randomChangesAllArriveOnceTheServerCanTakeThem() {
+        long seed = 50;
+        Random random = new Random(seed);
+        List<Object> added = new ArrayList<>();
+        for (int round = 0; round < 4; round++) {
+            offline(() -> {
+                for (int step = 0; step < 25; step++) {
+                    Object value = List.of(new Badge("b" + added.size()), LARGE + added.size(), added.size())
+                            .get(Math.min(2, random.nextInt(8)));
+                    added.add(value);
+                    String list = "list" + random.nextInt(2);
+                    space.update(tx -> {
+                        tx.list(list).add(random.nextInt(tx.list(list).size() + 1), value);
+                        tx.counterMap("counts").increment(value.hashCode(), 1);
+                    });
+                    space.text("note").append("x");
+                }
+            });
+            failureOf(space.sync().synced());
+            assertEquals(added.size(), office().text("note").length(), "seed " + seed);
+        }
+
+        Space office = upgrade(newer(endpoint -> endpoint));
+        List<Object> arrived = new ArrayList<>(office.list("list0").elements());
+        arrived.addAll(office.list("list1").elements());
+        assertEquals(added.size(), arrived.size(), "seed " + seed);
+        assertTrue(arrived.containsAll(added), "seed " + seed);
+        added.forEach(value -> assertEquals(1, office.counterMap("counts").get(value.hashCode()), "seed " + seed));
+        for (String name : List.of("list0", "list1", "counts")) {
+            assertTrue(office.plainValue(name).equals(space.plainValue(name)), "seed " + seed);
+        }
+    }
+
+    @Test
+    void refusedInitialContentHoldsBackOnlyTheChangesOfItsObject() {
+        Consumer<Transaction> defaults = tx -> tx.list("price").add(1);
+        restart(older(this::withRule), () -> {
+            space.initialize(defaults);
+            space.list("price").add(2);
+            for (int key = 0; key < 1_000; key++) { // enough for a snapshot
+                space.map("readings").put(key, key);
+            }
+        });
+        assertWaits(Kind.RULE);
+        assertEquals(1_000, office().map("readings").size());
+        assertEquals(List.of(1), space.list("price").elements());
+        until(() -> file.read("s", 0).snapshot() != null);
+
+        offline(() -> space.text("note").append("hello"));
+        assertWaits(Kind.RULE);
+        assertEquals("hello", office().text("note").toString());
+        assertFalse(office().names("", "", 10).contains("price"));
+
+        isPriceProtected = false;
+        until(() -> {
+            cable.fire(delay -> delay.toSeconds() == 4);
+            return setAside().isEmpty();
+        });
+        assertEquals(List.of(1, 2), office().list("price").elements());
+    }
+}
