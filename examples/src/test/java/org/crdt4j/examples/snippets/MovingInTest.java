@@ -83,6 +83,34 @@ final class MovingInTest {
         assertTrue(printed.toString(UTF_8).contains(part), printed.toString(UTF_8));
     }
 
+    @Test
+    void documentThatHasGotFirstContent_isNotDoubled_butTakesItsOwnLaterCopy() throws Exception {
+        try (Spaces spaces = Spaces.builder("editors").store(new MemoryStore()).open()) {
+            spaces.space("doc/notes")
+                    .initialize(tx -> ReplicatedYDocument.of(tx, "document")
+                            .update(page -> page.text("t").insert(0, "Agenda")));
+            ReplicatedYDocument notes = ReplicatedYDocument.of(spaces.space("doc/notes"), "document");
+            YDocument later = new YDocument(2);
+            later.apply(notes.read(YDocument::encode));
+            later.text("t").insert(6, "!");
+
+            Files.write(folder.resolve("notes"), type("Agenda"));
+            Map<String, String> refused =
+                    YImport.into(spaces).fromFolder(folder).refused();
+            assertTrue(refused.getOrDefault("notes", "").contains("first content"), refused.toString());
+            assertEquals("Agenda", notes.read(page -> page.text("t").value()));
+
+            Files.write(folder.resolve("notes"), later.encode());
+            assertEquals(1, YImport.into(spaces).fromFolder(folder).imported());
+            assertEquals("Agenda!", notes.read(page -> page.text("t").value()));
+
+            spaces.space("doc/notes").delete();
+            Files.write(folder.resolve("notes"), source.encode());
+            assertEquals(1, YImport.into(spaces).fromFolder(folder).imported());
+            assertEquals(Map.of("doc/notes", "Agenda"), texts(spaces));
+        }
+    }
+
     private void importsTable(String from, String binary, String into) throws Exception {
         try (Connection old = DriverManager.getConnection(from);
                 Statement statement = old.createStatement()) {

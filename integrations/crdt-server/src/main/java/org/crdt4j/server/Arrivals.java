@@ -25,6 +25,7 @@ final class Arrivals implements AutoCloseable {
 
     private static final int UNCONFIRMED = 256;
 
+    private final FirstContentCheck firstContent;
     private final Spaces spaces;
     private final String prefix;
     private final boolean isKeeping;
@@ -56,12 +57,17 @@ final class Arrivals implements AutoCloseable {
                 .prefix(prefix)
                 .access(request -> YGrant.none())
                 .build();
+        this.firstContent = new FirstContentCheck(spaces);
     }
 
     void add(String name, List<Update> updates) {
         try {
             ReplicatedYDocument document = isKeeping ? editors.document(name).keepingDeleted() : editors.document(name);
             byte[] whole = merged(document.read(YDocument::encode), updates);
+            firstContent.check(
+                    prefix + name,
+                    document.read(YDocument::stateVector),
+                    updates.stream().map(update -> update.data).toList());
             unconfirmed.add(spaces.space(prefix + name).confirm(() -> count(document.apply(whole))));
             if (document.read(limits::isExceededBy)) {
                 full.add(name);
