@@ -142,6 +142,7 @@ final class CommandHelp {
                   --quiet SECONDS         how long it has to be quiet (default: 2)
                   --longest-wait SECONDS  when a document that keeps changing is sent (default: 10)
                   --max-document SIZE     up to which size editors can fill a document (default: 16M, at most 48M)
+                  --max-document-heap SIZE  the heap for one document with an update (default: a quarter of the maximum)
                   --max-awareness SIZE    how much awareness a connection may keep in a document (default: 60000)
                   --max-per-socket COUNT  how many documents Hocuspocus may open on one socket (default: 100)
                   --memory SIZE           the heap for all open documents (default: a quarter of the maximum)
@@ -151,6 +152,7 @@ final class CommandHelp {
                   --from URL|DIR    a database of Hocuspocus, as jdbc:sqlite:FILE or jdbc:postgresql://..., or a folder of updates
                   --table NAME      the table or view with the columns name and data (default: documents)
                 """ + DOCUMENTS + """
+                  --max-document SIZE, --max-document-heap SIZE  the limits of the server, to name documents that are too large to edit
                 It can be repeated, also while the server runs. The exit code is 1 if a document is refused.
                 """),
             Map.entry("export", """

@@ -22,7 +22,7 @@ public final class ImportCommand {
 
     /** The options. */
     public static final String USAGE =
-            "editors --from URL|DIR [--table NAME] [--jdbc URL] [--keep-deleted] [--max-document SIZE]";
+            "editors --from URL|DIR [--table NAME] [--jdbc URL] [--keep-deleted] [--max-document SIZE] [--max-document-heap SIZE]";
 
     private static final String PROCESS = "import";
 
@@ -31,7 +31,7 @@ public final class ImportCommand {
     /** Imports, and returns the exit code: 0 all is stored, 1 a document is refused or a database unusable, 2 wrong usage. */
     public static int run(List<String> arguments, PrintStream out, PrintStream err) {
         return Job.guarded("import " + USAGE, err, () -> {
-            Options options = Documents.options(arguments, "--from", "--table", Limits.DOCUMENT);
+            Options options = Documents.options(arguments, "--from", "--table", Limits.DOCUMENT, Limits.DOCUMENT_HEAP);
             YLimits limits = Limits.of(options);
             String from = options.get("--from");
             if (from.startsWith("jdbc:")) {

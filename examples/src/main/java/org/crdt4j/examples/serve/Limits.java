@@ -15,6 +15,7 @@ import org.crdt4j.yjs.endpoint.YLimits;
 final class Limits {
 
     static final String DOCUMENT = "--max-document";
+    static final String DOCUMENT_HEAP = "--max-document-heap";
     static final String AWARENESS = "--max-awareness";
     static final String PER_SOCKET = "--max-per-socket";
     static final String MEMORY = "--memory";
@@ -39,6 +40,7 @@ final class Limits {
             throw new UsageException(PER_SOCKET + " takes a number from 1 to 999999");
         }
         return defaults.withDocumentBytes((int) document)
+                .withHeapBytes(size(options, DOCUMENT_HEAP).orElse(defaults.heapBytes()))
                 .withAwarenessBytes((int) awareness)
                 .withDocumentsPerSocket(Integer.parseInt(perSocket));
     }

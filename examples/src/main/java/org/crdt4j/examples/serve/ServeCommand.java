@@ -30,7 +30,7 @@ public final class ServeCommand {
     public static final String USAGE =
             "editors [--jdbc URL] [--port PORT] [--host HOST] [--origins LIST] [--access URL]"
                     + " [--secret-file FILE] [--first-content URL] [--changed URL] [--quiet SECONDS] [--longest-wait SECONDS]"
-                    + " [--max-document SIZE] [--max-awareness SIZE] [--max-per-socket COUNT] [--memory SIZE] [--keep-deleted]";
+                    + " [--max-document SIZE] [--max-document-heap SIZE] [--max-awareness SIZE] [--max-per-socket COUNT] [--memory SIZE] [--keep-deleted]";
 
     private static final int PORT = 1234;
 
@@ -90,6 +90,7 @@ public final class ServeCommand {
                     "--quiet",
                     "--longest-wait",
                     Limits.DOCUMENT,
+                    Limits.DOCUMENT_HEAP,
                     Limits.AWARENESS,
                     Limits.PER_SOCKET,
                     Limits.MEMORY);

@@ -38,8 +38,10 @@ import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.crdt4j.examples.Main;
+import org.crdt4j.examples.console.Options;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.endpoint.YLimits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -251,6 +253,15 @@ final class ServeCommandTest {
         }
     }
 
+    @Test
+    void heapOfADocument_isSetByItsOption() throws Exception {
+        Options given = Documents.options(List.of("editors", "--max-document-heap=3G"), Limits.DOCUMENT_HEAP);
+        assertEquals(3L << 30, Limits.of(given).heapBytes());
+        assertEquals(
+                YLimits.defaults().heapBytes(),
+                Limits.of(Documents.options(List.of("editors"))).heapBytes());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--changed=http://127.0.0.1/hook, '', needs a secret",
@@ -258,6 +269,7 @@ final class ServeCommandTest {
         "--port=0, short, 16 to",
         "--secret-file=missing, '', cannot be read",
         "--max-document=49M, '', at most 48M",
+        "--max-document-heap=0, '', a number of bytes",
         "--memory=much, '', a number of bytes",
         "--max-per-socket=0, '', from 1",
         "--quiet=-1, '', takes seconds",
