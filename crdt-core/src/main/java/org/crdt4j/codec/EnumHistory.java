@@ -32,13 +32,15 @@ public final class EnumHistory {
 
     /**
      * Renames a constant. It is still stored under its first name, so replicas with the old and the new name are compatible.
+     * A second renaming of the constant needs no further call.
      *
      * @param first the name under which it was first stored
      * @return the extended history
      */
     public EnumHistory renamed(String first, Enum<?> constant) {
         if (renamed.containsValue(constant)) {
-            throw new IllegalArgumentException(constant + " is stored under another name already: " + renamed);
+            throw new IllegalArgumentException(constant + " is stored under another name already: " + renamed
+                    + ". A constant keeps its first name however often it is renamed, so declare only that name");
         }
         return new EnumHistory(with(renamed, first, constant), removed, unknown);
     }

@@ -79,6 +79,16 @@ record Advice(Class<?> owner, String subject) {
                         + " new names, put inDocuments() before these changes in the ClassHistory");
     }
 
+    /** Logs that a path has the new name of a component, in a document that may hold its record. */
+    void onPathWithNewName(String firstName) {
+        once(
+                "new name in a path",
+                "is stored as '" + firstName
+                        + "' in documents, but a path or a map has used its new name. That is another field, which older versions of the"
+                        + " record do not read. If the document holds this record, use '" + firstName
+                        + "' in paths and maps");
+    }
+
     /** Logs the collection or annotation in the component that does not merge, if there is one. */
     void onMerging(FieldForm field, Merging merging) {
         FieldForm values = field;

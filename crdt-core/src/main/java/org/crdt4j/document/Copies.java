@@ -27,6 +27,11 @@ final class Copies {
         return field.name().startsWith(NOTE);
     }
 
+    /** Returns the name of which a field is the note; null if it is no note. */
+    static @Nullable String notedBy(Field field) {
+        return isNote(field) ? field.name().substring(NOTE.length()) : null;
+    }
+
     private static Place noteOf(Place copy) {
         return copy.beside(noteOf(copy.lastName()));
     }

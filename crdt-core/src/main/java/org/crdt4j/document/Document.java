@@ -81,7 +81,8 @@ public final class Document
      *
      * @param names the names of the nested documents on the path, followed by the name of the field
      * @throws IllegalArgumentException if there is no name, if one is empty, or if there are more than {@link #MAX_DEPTH}; or if a name
-     * is the new one of a renamed component, and the document holds that component only under its first name
+     * is the new one of a component that was renamed after {@code ClassHistory.inDocuments()}, and the document holds that component only
+     * under its first name
      */
     public Place at(String... names) {
         return Place.named(this, List.of(names), 0);
@@ -243,7 +244,13 @@ public final class Document
     @InternalApi
     @SuppressWarnings("unchecked") // the plain form of a map has string keys
     public Map<String, Object> toMap() {
-        return (Map<String, Object>) Objects.requireNonNull(PlainValues.of(value()));
+        return (Map<String, Object>) Objects.requireNonNull(PlainValues.of(valueForPlainForm()));
+    }
+
+    /** Returns the value of which {@link #toMap} is the plain form. */
+    @InternalApi
+    public Object valueForPlainForm() {
+        return EarlyNames.valueOf(this);
     }
 
     /** Writes the differences between two maps of plain values, field by field. */

@@ -45,7 +45,8 @@ final class PlainEdits {
         return (Map<?, ?>) Objects.requireNonNull(PlainValues.of(fields));
     }
 
-    private void fields(@Nullable Place parent, Map<?, ?> before, Map<?, ?> after) {
+    private void fields(@Nullable Place parent, Map<?, ?> before, Map<?, ?> wanted) {
+        Map<?, ?> after = EarlyNames.likeEarlier(document, parent == null ? List.of() : parent.names(), before, wanted);
         Set<String> names = new TreeSet<>();
         before.keySet().forEach(name -> names.add((String) name));
         after.keySet().forEach(name -> names.add((String) name));

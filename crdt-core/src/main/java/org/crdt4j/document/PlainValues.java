@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns any value into those of JSON: immutable maps with string keys, lists, strings, numbers, booleans and null. Sets and keys are
- * sorted, so that all replicas give the same result. Entries and elements that this version cannot read are left out.
+ * sorted, so that all replicas give the same result. Entries and elements that this version cannot read are left out, and so are the
+ * notes that link the names of a renamed component.
  */
 @InternalApi
 public final class PlainValues {
@@ -132,7 +133,7 @@ public final class PlainValues {
         List<Entry> entries = new ArrayList<>(map.size());
         Map<String, Integer> alike = new HashMap<>();
         map.forEach((key, value) -> {
-            if (!isUnknown(value)) {
+            if (!isUnknown(value) && !(key instanceof Field field && Copies.isNote(field))) {
                 entries.add(new Entry(key, of(key, depth), of(value, depth)));
             }
         });

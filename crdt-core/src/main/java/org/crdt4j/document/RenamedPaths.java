@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles the paths in which an application uses the new name of a renamed component. A document does not say which record it holds, so a
  * path is never redirected on suspicion: it follows a note of {@link Copies}, or else it is refused where it would miss the component's field.
+ * The log names a path that may miss it, and one that a program of a release up to 0.3.0 may use, since that program has to keep working.
  */
 final class RenamedPaths {
     private RenamedPaths() {}
@@ -17,7 +18,7 @@ final class RenamedPaths {
      * Returns the name of the field that the last name of a path means.
      *
      * @throws IllegalArgumentException if the document there has only fields of a record, and holds that component under another name
-     * without a note
+     * without a note, and the name is no {@linkplain EarlyNames early name}
      */
     static String fieldNameOf(Document root, List<String> path) {
         DeclaredChanges changes = root.declaredChanges();
@@ -28,24 +29,34 @@ final class RenamedPaths {
         }
         List<List<String>> parent = List.of(path.subList(0, path.size() - 1));
         List<Document> documents = Place.documentsAt(root, parent);
-        if (documents.isEmpty() || !documents.get(0).kindsOf(name).isEmpty()) {
+        Document document = documents.isEmpty() ? null : documents.get(0);
+        if (document != null && !document.kindsOf(name).isEmpty()) {
             return name;
         }
-        if (!documents.get(0).kindsOf(Copies.noteOf(name)).isEmpty()) {
+        if (document != null && !document.kindsOf(Copies.noteOf(name)).isEmpty()) {
             return Objects.requireNonNullElse(
                     Copies.onlyNameOf(Place.all(root, parent, List.of(name)).get(0)), name);
         }
-        records.forEach(
-                record -> check(documents.get(0), name, record, new RecordHistory(changes.componentsOf(record))));
+        records.forEach(record -> check(document, name, record, changes));
         return name;
     }
 
-    private static void check(Document document, String name, Class<?> record, RecordHistory history) {
+    private static void check(@Nullable Document document, String name, Class<?> record, DeclaredChanges changes) {
+        RecordHistory history = new RecordHistory(changes.componentsOf(record));
         String written = history.writtenNameFor(name);
-        if (written != null && !document.kindsOf(written).isEmpty() && history.explains(document)) {
+        if (written == null || (document != null && history.usesEarlyNames(List.of(document)))) {
+            return;
+        }
+        boolean hasField = document != null && !document.kindsOf(written).isEmpty();
+        boolean fitsRecord = document == null || history.explains(document);
+        if (hasField && fitsRecord && !EarlyNames.isEarlyIn(changes, record, name)) {
             throw new IllegalArgumentException("this document holds the renamed component '" + name + "' of "
                     + record.getName() + " under its first name: use '" + written
-                    + "' in paths and maps, or read and write the record");
+                    + "' in paths and maps, or read and write the record. If the document holds something else, write its field '"
+                    + name + "' first, or through a record of its own");
+        }
+        if (hasField || fitsRecord) {
+            new Advice(record, record.getName() + "." + name).onPathWithNewName(written);
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.document.Document;
 import org.crdt4j.document.PlainValues;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
@@ -180,16 +181,20 @@ final class LiveObjects implements ObjectAccess {
         Optional<Object> value = replicaLock.reading(() -> {
             ObjectEntry<?, ?, ?> written = transaction == null ? null : transaction.find(object);
             if (written != null) {
-                return written.isEmpty() ? Optional.empty() : Optional.of(written.hold(Crdt::value));
+                return written.isEmpty() ? Optional.empty() : Optional.of(written.hold(LiveObjects::valueForPlainForm));
             }
             return objects.withContent(object).stream().findFirst().map(entry -> {
                 entry.whyUnreadable().ifPresent(refusal -> {
                     throw refusal;
                 });
-                return entry.hold(Crdt::value);
+                return entry.hold(LiveObjects::valueForPlainForm);
             });
         });
         return value.map(PlainValues::of);
+    }
+
+    private static Object valueForPlainForm(Crdt<?, ?> object) {
+        return object instanceof Document document ? document.valueForPlainForm() : object.value();
     }
 
     /** Records a type that is used here, and decodes the objects that were unreadable without it. */

@@ -170,6 +170,77 @@ final class DocumentHistoryTest {
         assertEquals(new Location(null, "leak"), job.read(Location.class));
     }
 
+    @Test
+    void pathsOfAReleasedProgram_areNeverRefused() {
+        withoutHistory.write(new Site("Cork", "leak"));
+        ReplicatedDocument job = withLocation(ClassHistory.start("site", "notes"));
+        ReplicatedDocument page = declared.document("page");
+
+        job.update(it -> it.at("location").assign("Vigo"));
+        page.write(Map.of("site", "example.org"));
+        page.write(Map.of("site", "example.org", "location", "/home"));
+
+        assertEquals(new Location("Vigo", "leak"), job.read(Location.class));
+        assertEquals(Map.of("site", "example.org", "location", "/home"), page.toMap());
+    }
+
+    @Test
+    void pathWithTheNewName_isLoggedOnceWhereItMayMissTheField() {
+        record Page(String id, @MergeAs(Kind.COUNTER) long views) {}
+        ClassHistory history = ClassHistory.start("id", "hits").inDocuments().renamed("hits", "views");
+        ReplicatedDocument page = with(Codec.builder().register(Page.class, 100, history));
+        page.write(new Page("home", 0));
+
+        assertEquals(List.of(), LoggedAdvice.during(() -> {
+            declared.document("film").write(Map.of("title", "Up"));
+            declared.document("film").update(it -> it.at("views").increment(1));
+        }));
+        List<String> lines = LoggedAdvice.during(() -> {
+            page.update(it -> it.at("views").increment(1));
+            declared.document("empty").update(it -> it.at("views").increment(1));
+        });
+
+        assertEquals(1, lines.size(), lines.toString());
+        assertTrue(lines.get(0).contains("use 'hits' in paths"), lines.get(0));
+    }
+
+    @Test
+    void plainValuesOfAReleasedProgram_haveOnlyTheNewNames() {
+        record Outer(After inner) {}
+        ReplicatedDocument job = withRenames();
+        After written = new After("Cork", 2, Set.of(State.OPEN), "leak");
+        job.write(written);
+        declared.document("outer").write(new Outer(written));
+
+        Map<String, Object> plain =
+                Map.of("location", "Cork", "visits", 2L, "states", List.of("OPEN"), "notes", "leak");
+        assertEquals(plain, job.toMap());
+        assertEquals(Optional.of(Map.of("inner", plain)), declared.plainValue("outer"));
+
+        for (String site : new String[] {"Rome", null}) {
+            exchange();
+            withoutHistory.write(new Before(site, 2, Set.of("OPEN"), "leak"));
+            exchange();
+            assertEquals(site, job.toMap().get("location"));
+            assertEquals(site == null ? 3 : 4, job.toMap().size());
+        }
+    }
+
+    @Test
+    void mapWithEitherNames_reachesBothVersions() {
+        ReplicatedDocument job = withRenames();
+        job.write(new After("Cork", 2, Set.of(State.OPEN), "leak"));
+
+        job.write(Map.of("location", "Vigo", "visits", 3, "states", List.of("OPEN"), "notes", "leaks"));
+        exchange();
+        assertEquals(new Before("Vigo", 3, Set.of("OPEN"), "leaks"), withoutHistory.read(Before.class));
+
+        job.write(Map.of("site", "Oslo", "calls", 4, "tags", List.of("OPEN"), "text", "a leak"));
+        exchange();
+        assertEquals(new Before("Oslo", 4, Set.of("OPEN"), "a leak"), withoutHistory.read(Before.class));
+        assertEquals(new After("Oslo", 4, Set.of(State.OPEN), "a leak"), job.read(After.class));
+    }
+
     record Trip(String from, String to, String via) {}
 
     @Test

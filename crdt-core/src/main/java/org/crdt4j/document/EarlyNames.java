@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.crdt4j.crdt.DeclaredChanges;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives plain values the names that they had in releases up to 0.3.0. Those wrote a renamed component under its new name, which is its
+ * {@linkplain RecordHistory early name}. Where a note of {@link Copies} links that name to the first one, a map has only the early name.
+ */
+final class EarlyNames {
+    private EarlyNames() {}
+
+    /** Returns whether a registered record has renamed a component to a name before its history applies to documents. */
+    static boolean isEarly(DeclaredChanges changes, String name) {
+        return changes.recordsRenamingTo(name).stream().anyMatch(record -> isEarlyIn(changes, record, name));
+    }
+
+    static boolean isEarlyIn(DeclaredChanges changes, Class<?> record, String name) {
+        return changes.componentsOf(record).stream()
+                .anyMatch(component -> component.exists() && name.equals(component.earlyName()));
+    }
+
+    /** Returns the value of a document, in which the linked fields have their early names at any depth. */
+    static Map<?, ?> valueOf(Document root) {
+        return shown(root, List.of(), root.value());
+    }
+
+    private static Map<?, ?> shown(Document root, List<String> path, Map<?, ?> fields) {
+        if (StoredItems.itemsIn(fields) != null) { // those releases had no lists that merge by id
+            return fields;
+        }
+        Map<String, Place> links = links(root, path, fields.keySet());
+        Map<Field, Object> shown = new HashMap<>();
+        fields.forEach((key, value) -> {
+            Field field = (Field) key;
+            Place link = links.get(field.name());
+            shown.put(
+                    link == null ? field : new Field(link.lastName(), field.kind()),
+                    field.kind() == Kind.DOCUMENT ? shown(root, below(path, field.name()), (Map<?, ?>) value) : value);
+        });
+        for (Place link : links.values()) { // of a register and its copy, either can be out of date
+            shown.compute(new Field(link.lastName(), Kind.REGISTER), (field, any) -> {
+                Object value = link.storedValue();
+                return value == null ? null : Optional.of(value);
+            });
+        }
+        return shown;
+    }
+
+    /** Returns a map that was made from an earlier one, with the early name wherever it has a first name that the earlier one lacks. */
+    static Map<?, ?> likeEarlier(Document root, List<String> path, Map<?, ?> before, Map<?, ?> after) {
+        Map<Object, @Nullable Object> renamed = new HashMap<>(after);
+        for (Document document : Place.documentsAt(root, List.of(path))) {
+            links(root, path, document.keys()).forEach((first, link) -> {
+                if (after.containsKey(first) && !before.containsKey(first)) {
+                    String early = link.lastName();
+                    Object value = renamed.remove(first);
+                    if (!after.containsKey(early)
+                            || Objects.equals(
+                                    PlainValues.comparable(before.get(early)),
+                                    PlainValues.comparable(after.get(early)))) {
+                        renamed.put(early, value);
+                    }
+                }
+            });
+        }
+        return renamed;
+    }
+
+    /* Returns the places with early names, by the first names for which they stand. */
+    private static Map<String, Place> links(Document root, List<String> path, Collection<?> fields) {
+        Map<String, Place> links = new HashMap<>();
+        for (Object key : fields) {
+            String name = Copies.notedBy((Field) key);
+            if (name != null && isEarly(root.declaredChanges(), name)) {
+                Place place = Place.named(root, below(path, name), path.size() + 1);
+                Place original = Copies.originalOf(place);
+                String first = original != null ? original.lastName() : Copies.onlyNameOf(place);
+                if (first != null && (original != null || place.kinds().isEmpty())) {
+                    links.put(first, place);
+                }
+            }
+        }
+        return links;
+    }
+
+    private static List<String> below(List<String> path, String name) {
+        List<String> longer = new ArrayList<>(path);
+        longer.add(name);
+        return longer;
+    }
+}
