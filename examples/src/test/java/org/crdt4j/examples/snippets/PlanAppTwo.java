@@ -17,8 +17,10 @@ public class PlanAppTwo {
 
     record Plan(@MergeById("id") List<Task> tasks) {}
 
-    static final ClassHistory TASKS =
-            ClassHistory.start("id", "title", "done").renamed("title", "text").added("urgent", false);
+    static final ClassHistory TASKS = ClassHistory.start("id", "title", "done")
+            .inDocuments()
+            .renamed("title", "text")
+            .added("urgent", false);
 
     static final Codec CODEC = Codec.builder().register(Task.class, 100, TASKS).build();
 

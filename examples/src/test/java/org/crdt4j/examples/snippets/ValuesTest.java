@@ -4,7 +4,6 @@ package org.crdt4j.examples.snippets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,20 +14,18 @@ import org.crdt4j.codec.EnumHistory;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/guide/values.md. */
+/** The snippets of docs/guide/values.md, and those of docs/guide/records.md that declare changes. */
 final class ValuesTest {
 
-    // snippet: values-register
     enum Size {
         SMALL,
         LARGE
     }
 
-    record Item(String name, int amount, Size size, LocalDate bestBefore) {}
+    record Item(String name, int amount, Size size) {}
 
     static final Codec CODEC =
             Codec.builder().register(Item.class, 100).register(Size.class, 101).build();
-    // end
 
     record FirstCustomer(String name, int age, String city) {}
 
@@ -37,6 +34,7 @@ final class ValuesTest {
     record Customer(String email, String name, String town) {}
 
     static final ClassHistory HISTORY = ClassHistory.start("name", "age", "city")
+            .inDocuments()
             .added("email", "") // what older values have
             .renamed("city", "town")
             .removed("age", 0); // what older replicas find in new values
@@ -97,9 +95,7 @@ final class ValuesTest {
     void classes_areDescribed() {
         // snippet: values-describe
         assertEquals(
-                List.of(
-                        "100 record Item(String name, int amount, Size size, LocalDate bestBefore)",
-                        "101 enum Size[LARGE, SMALL]"),
+                List.of("100 record Item(String name, int amount, Size size)", "101 enum Size[LARGE, SMALL]"),
                 CODEC.describeClasses());
         // end
     }

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets.programs;
+
+// snippet: values-first
+import org.crdt4j.codec.Codec;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedMap;
+
+public class Pantry {
+    enum Size {
+        SMALL,
+        LARGE
+    }
+
+    record Item(String name, int amount, Size size) {}
+
+    static final Codec CODEC =
+            Codec.builder().register(Item.class, 100).register(Size.class, 101).build();
+
+    public static void main(String[] arguments) {
+        try (Replica replica = Replica.builder("eu").codec(CODEC).open()) {
+            ReplicatedMap<String, Item> shelves = replica.map("shelves");
+            shelves.put("top", new Item("tea", 2, Size.SMALL));
+            System.out.println(shelves.snapshot()); // prints {top=Item[name=tea, amount=2, size=SMALL]}
+        }
+    }
+}
+// end
