@@ -80,6 +80,11 @@ final class ProtectedComponentsTest {
         return order.at("parts").records(Part.class, "id");
     }
 
+    /* Plain values would have other names at the device, which lacks the history. */
+    private static Object storedFields(Space space) {
+        return space.document("order").read(Document::value);
+    }
+
     /* The change of the office is the later one. */
     private void assertRefused(String component, Consumer<Document> ofAnn, Consumer<Document> ofOffice) {
         ann.goOffline("s");
@@ -87,11 +92,11 @@ final class ProtectedComponentsTest {
         long written = System.currentTimeMillis();
         Line.until(() -> System.currentTimeMillis() > written + 1);
         Processes.done(office.confirm(() -> office.document("order").update(ofOffice)));
-        Object wanted = office.plainValue("order");
+        Object wanted = storedFields(office);
         ann.goOnline();
 
-        assertEquals(wanted, ann.synced("s").plainValue("order"));
-        assertEquals(wanted, office.plainValue("order"));
+        assertEquals(wanted, storedFields(ann.synced("s")));
+        assertEquals(wanted, storedFields(office));
         List<SetAsideWork> work = ann.space("s").sync().setAside();
         assertEquals(
                 List.of("clients cannot change '" + component + "' of 'order'"),
