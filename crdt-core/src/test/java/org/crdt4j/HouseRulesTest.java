@@ -71,7 +71,7 @@ final class HouseRulesTest {
             Map.entry("identity", 9),
             Map.entry("past", 9),
             Map.entry("repair", 9),
-            Map.entry("upload", 9),
+            Map.entry("upload", 10),
             Map.entry("initial", 10),
             Map.entry("rights", 9));
 

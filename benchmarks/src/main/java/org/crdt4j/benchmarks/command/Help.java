@@ -22,7 +22,7 @@ final class Help {
           --network        nodes on loopback sockets (W11, and clusters beside JGroups), in under six minutes
           --spaces         spaces on a private PostgreSQL, beside plain JDBC, in under 90 seconds; with --only million,
                            a million spaces in 256 MB of heap instead, in a few minutes
-          --clients        clients of spaces over WebSockets, and history, in under a minute; needs PostgreSQL
+          --clients        clients of spaces over WebSockets, and history, in about a minute; needs PostgreSQL
           --editors        the server for Yjs editors beside Hocuspocus and y-websocket, in under two minutes; needs npm
           --check          ours and the floor at 1,000 elements; fails if a ratio is 1.6 times the stored one, and
                            beyond the noise

@@ -48,8 +48,8 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     static final Probe CHANGES =
             new Probe("bytes for peers that are behind", ChangeProbe.class.getName(), List.of(), 10);
 
-    /** All workloads of clients. */
-    static final Probe CLIENTS = clients(List.of("paper", "reconnect", "relay", "rule", "crowd"));
+    /** The workloads of clients that the page on performance needs. */
+    static final Probe CLIENTS = clients(List.of("paper", "reconnect", "relay", "crowd"));
 
     /** W11. */
     static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 95);
