@@ -719,6 +719,7 @@
                 <excludeArtifact>crdt4j-portability</excludeArtifact>
                 <excludeArtifact>crdt4j-examples</excludeArtifact>
                 <excludeArtifact>crdt4j-example-inspections</excludeArtifact>
+                <excludeArtifact>crdt4j-android-checks</excludeArtifact>
                 <excludeArtifact>crdt4j-benchmarks</excludeArtifact>
                 <excludeArtifact>crdt4j-processes</excludeArtifact>
                 <excludeArtifact>crdt4j-released</excludeArtifact>
@@ -784,6 +785,13 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <profile>
+      <!-- A client after D8 and R8, and on Robolectric. These tools are about 500 MB. -->
+      <id>android</id>
+      <modules>
+        <module>checks/android</module>
+      </modules>
     </profile>
     <profile>
       <!-- Twenty times as many histories, schedules, mutants and kills as in "full", sets of ten million elements, and jcstress. -->

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The snippets of Java sources by name, and their comparison with pages. */
+/** The snippets of Java and Kotlin sources by name, and their comparison with pages. */
 final class Snippets {
 
     private static final String BEGIN = "// snippet: ";
     private static final String END = "// end";
 
     private final Map<String, List<String>> byName = new LinkedHashMap<>();
+    private final Set<String> inKotlin = new HashSet<>();
     private final List<String> complaints = new ArrayList<>();
 
     /**
@@ -32,6 +33,9 @@ final class Snippets {
                 endExpected(source, name);
                 name = stripped.substring(BEGIN.length());
                 snippet = new ArrayList<>();
+                if (source.endsWith(".kt")) {
+                    inKotlin.add(name);
+                }
                 if (byName.put(name, snippet) != null) {
                     complaints.add(source + ": a second snippet " + name);
                 }
@@ -94,8 +98,9 @@ final class Snippets {
                 return;
             }
         }
-        if (!block.isJava()) {
-            found.add(where + name + " is Java, and the block says '" + block.language() + "'");
+        String language = inKotlin.contains(name) ? "Kotlin" : "Java";
+        if (!block.language().equalsIgnoreCase(language)) {
+            found.add(where + name + " is " + language + ", and the block says '" + block.language() + "'");
         }
     }
 }

@@ -20,7 +20,9 @@ final class SnippetsTest {
             Path.of("src/test/java/org/crdt4j/examples/snippets"),
             Path.of("src/test/java/org/crdt4j/examples/snippets/programs"),
             Path.of("../integrations/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"),
-            Path.of("../integrations/crdt4j-spring-boot-starter/src/test-support/java/org/crdt4j/spring/shop"));
+            Path.of("../integrations/crdt4j-spring-boot-starter/src/test-support/java/org/crdt4j/spring/shop"),
+            Path.of("../checks/android/src/test/kotlin/com/example/shopping"),
+            Path.of("../checks/android/src/test/kotlin/com/example/shopping/model"));
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
 
     /* The Javadoc of packages that contains code. */

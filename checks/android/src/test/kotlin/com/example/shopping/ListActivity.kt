@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package com.example.shopping
+
+import android.app.Activity
+import android.os.Bundle
+import android.widget.ArrayAdapter
+import android.widget.Button
+import android.widget.EditText
+import android.widget.LinearLayout
+import android.widget.ListView
+import com.example.shopping.model.Item
+import kotlinx.coroutines.Job
+import kotlinx.coroutines.MainScope
+import kotlinx.coroutines.future.await
+import kotlinx.coroutines.launch
+import org.crdt4j.kotlin.snapshots
+import org.crdt4j.spaces.Space
+
+// snippet: android-activity
+class ListActivity : Activity() {
+    private val input by lazy { EditText(this) }
+    private val add by lazy { Button(this).apply { text = "Add" } }
+    private val rows by lazy { ArrayAdapter<String>(this, android.R.layout.simple_list_item_1) }
+    private var showing: Job? = null
+
+    override fun onCreate(state: Bundle?) {
+        super.onCreate(state)
+        val list = ListView(this).apply { adapter = rows }
+        val column = LinearLayout(this).apply { orientation = LinearLayout.VERTICAL }
+        listOf(input, add, list).forEach(column::addView)
+        setContentView(column)
+    }
+
+    override fun onStart() {
+        super.onStart()
+        val spaces = (application as ShoppingApp).spaces
+        showing = MainScope().launch {
+            spaces.open("list/family").use { open -> show(open.space().await()) }
+        }
+    }
+
+    private suspend fun show(family: Space) {
+        val items = family.movableList<Item>("items")
+        add.setOnClickListener { items.add(Item(input.text.toString())) } // online or not
+        items.snapshots().collect { all ->
+            rows.clear()
+            rows.addAll(all.map { "${it.amount} ${it.title}" })
+        }
+    }
+
+    override fun onStop() {
+        add.setOnClickListener(null)
+        showing?.cancel()
+        SendJob.schedule(this)
+        super.onStop()
+    }
+}
+// end
