@@ -23,11 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.crdt4j.android.OkHttpNetwork;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.replica.Replica;
-import org.crdt4j.spaces.Spaces;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -35,16 +32,21 @@ import org.junit.jupiter.api.Test;
 final class AndroidApiTest {
 
     /** One class of each jar. */
-    private static final List<Class<?>> JARS = List.of(Replica.class, Spaces.class, OkHttpNetwork.class);
+    private static final List<String> JARS = List.of(
+            "org.crdt4j.replica.Replica",
+            "org.crdt4j.spaces.Spaces",
+            "org.crdt4j.android.OkHttpNetwork",
+            "org.crdt4j.kotlin.FlowsKt");
 
     private static final List<String> ADAPTERS = Lines.of("adapters.txt");
     private static final List<Finding> FINDINGS = new ArrayList<>();
     private static AndroidApi api;
 
     @BeforeAll
-    static void scanTheJars() throws IOException, URISyntaxException {
+    static void scanTheJars() throws ClassNotFoundException, IOException, URISyntaxException {
         api = new AndroidApi();
-        for (Class<?> type : JARS) {
+        for (String name : JARS) {
+            Class<?> type = Class.forName(name, false, AndroidApiTest.class.getClassLoader());
             Path location = Path.of(
                     type.getProtectionDomain().getCodeSource().getLocation().toURI());
             if (Files.isDirectory(location)) {
