@@ -2,13 +2,16 @@
 package org.crdt4j.examples.snippets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,13 +36,11 @@ final class YServerTest {
     @Test
     void fiveLines(@TempDir Path folder) throws Exception {
         int port = ANY_PORT;
-        // snippet: yjs-server
         Store store = JdbcStore.file(folder.resolve("documents.db"));
         Spaces spaces = Spaces.builder("editors").store(store).open();
         YServer server = YServer.builder(spaces).port(port).start();
         ReplicatedYDocument notes = server.document("notes");
         notes.update(document -> document.text("codemirror").insert(0, "Hello"));
-        // end
         try (spaces;
                 server) {
             assertEquals(SYNCHRONISED, connect(server, "/notes"));
@@ -47,6 +48,20 @@ final class YServerTest {
                     Map.of("codemirror", "Hello"),
                     ReplicatedYDocument.of(spaces.space("doc/notes"), "document")
                             .read(document -> document.value()));
+        }
+    }
+
+    @Test
+    void program_servesUntilItsInputEnds(@TempDir Path folder) throws Throwable {
+        InputStream console = System.in;
+        System.setIn(InputStream.nullInputStream());
+        try {
+            String[] arguments = {folder.resolve("documents.db").toString(), "" + ANY_PORT};
+            assertLinesMatch(
+                    List.of("editors connect to ws://127.0.0.1:[1-9][0-9]*; press Enter to stop"),
+                    Printed.by(() -> EditorServer.main(arguments)));
+        } finally {
+            System.setIn(console);
         }
     }
 
