@@ -22,7 +22,10 @@ public final class LostChangesException extends RuntimeException {
         /** The space was deleted. */
         DELETED,
 
-        /** The user of a client may no longer read the space. */
+        /**
+         * The user of a client may no longer read the space. The client sets the changes aside, and sends them when the user may write again, so
+         * do not repeat them.
+         */
         REVOKED,
 
         /** The spaces were closed before the store confirmed the changes. */

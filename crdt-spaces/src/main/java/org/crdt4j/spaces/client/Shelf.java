@@ -143,6 +143,12 @@ final class Shelf {
     @Nullable
     Edit replaceSpace(Track track, Store.Head head, VersionVector version, SyncReason reason, OwnChanges changes) {
         Edit edit = new Edit();
+        if (reason.kind() == SyncReason.Kind.RESET) { // the application gives up all that the server has not taken
+            stored().stream()
+                    .filter(work -> work.space().equals(track.space) && (work.awaitsAccess() || work.isHeldBack()))
+                    .filter(work -> !(work.awaitsAccess() && version.covers(work.end())))
+                    .forEach(work -> edit.describe(work.withReason(reason)));
+        }
         /* The program may have ended after work had returned to the space, and before it was discarded. The changes then include it. */
         of(track.space).stream()
                 .filter(work -> work.awaitsAccess() && version.covers(work.end()))

@@ -55,7 +55,7 @@ public interface SpaceSync {
 
     /**
      * Drops the space on this device and gets it from the server again. It is empty until then. Its unsent changes are {@linkplain #setAside
-     * set aside}.
+     * set aside} and never sent. That includes work which was set aside earlier and is still waiting to be sent.
      *
      * @return the objects as they were, for reading
      */

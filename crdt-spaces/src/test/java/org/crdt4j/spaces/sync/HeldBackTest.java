@@ -150,6 +150,28 @@ final class HeldBackTest {
     }
 
     @Test
+    void aResetGivesUpWorkThatIsHeldBack() {
+        offline(() -> {
+            space.list("photos").add(LARGE);
+            space.text("note").append("hello");
+        });
+        until(() -> office().text("note").toString().equals("hello"));
+        assertWaits(Kind.LIMIT);
+        assertEquals(List.of(Set.of("photos")), setAside());
+
+        space.sync().reset();
+        done(space.sync().synced());
+        assertEquals("hello", space.text("note").toString());
+
+        restart(newer(endpoint -> endpoint), () -> {});
+        done(space.sync().synced());
+        assertEquals(List.of(), office().list("photos").elements());
+        SetAsideWork work = space.sync().setAside().get(0);
+        assertEquals(Kind.RESET, work.reason().kind());
+        assertEquals(List.of(LARGE), work.read().list("photos").elements());
+    }
+
+    @Test
     void aValueStaysInItsSpaceUntilItIsInTheWay() {
         assertEquals(
                 Kind.CONFLICTING_CLASSES,

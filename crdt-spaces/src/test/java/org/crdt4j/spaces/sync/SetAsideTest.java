@@ -325,6 +325,22 @@ final class SetAsideTest {
     }
 
     @Test
+    void aResetGivesUpWorkThatAwaitsAccess() {
+        bobWorksOffline();
+        revoke();
+        grant(Access.READ);
+        bob.await("job", State.REFUSED);
+
+        bob.space("job").sync().reset();
+        bob.await("job", State.STORED);
+
+        grant(Access.WRITE);
+        Device again = restart(bob, "bob");
+        assertEquals(Set.of("secret item", "obsolete"), items(again.synced("job")));
+        assertHasOnlyTheWorkOfBob(onlyWork(again, Kind.RESET));
+    }
+
+    @Test
     void nothingIsSetAsideIfAllWasSentOrTheApplicationDeletesIt() {
         bobWorksOffline();
         bob.space("job").sync().deleteFromDevice();
