@@ -32,12 +32,10 @@ class FirstDayTest {
     private final Authenticator<String> users = (token, handshake) -> Optional.of(token);
 
     private static void open(Space space) {
-        // snippet: first-initialize
         space.initialize(tx -> {
             tx.<String>list("items").addAll(List.of("milk", "bread"));
             tx.register("theme").assign("light");
         });
-        // end
     }
 
     @Test

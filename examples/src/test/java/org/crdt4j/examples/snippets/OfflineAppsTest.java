@@ -55,7 +55,6 @@ final class OfflineAppsTest {
     }
 
     private SocketServer startServer(int port) {
-        // snippet: offline-server
         Spaces spaces = Spaces.builder("server")
                 .store(JdbcStore.file(folder.resolve("server.db")))
                 .open();
@@ -71,7 +70,6 @@ final class OfflineAppsTest {
                 .build();
         SocketServer server =
                 SocketServer.builder().port(port).endpoint("/spaces", endpoint).start();
-        // end
         opened.push(spaces);
         opened.push(endpoint);
         opened.push(server);
@@ -79,12 +77,10 @@ final class OfflineAppsTest {
     }
 
     private Spaces startClient(String name, int port) {
-        // snippet: offline-client
         Spaces mine = Spaces.builder(name)
                 .store(JdbcStore.file(folder.resolve(name + ".db")))
                 .server(URI.create("ws://127.0.0.1:" + port + "/spaces"), () -> "token-of-" + name)
                 .open();
-        // end
         opened.push(mine);
         return mine;
     }
@@ -104,12 +100,10 @@ final class OfflineAppsTest {
         Queue<Object> screen = new ConcurrentLinkedQueue<>();
         Consumer<Object> show = screen::add;
 
-        // snippet: offline-edit
         var bobs = bob.space("list/family").<String>movableList("items");
         bobs.onChange(change -> show.accept(bobs.elements()));
 
         ann.space("list/family").<String>movableList("items").add("milk"); // online or not
-        // end
         until(() -> screen.contains(List.of("milk")));
 
         server.close();

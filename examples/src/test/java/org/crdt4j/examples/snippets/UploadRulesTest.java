@@ -20,19 +20,15 @@ import org.junit.jupiter.api.Test;
 /** The code of the page on rules for uploads. */
 final class UploadRulesTest {
 
-    // snippet: rule-record
     record Job(String title, long price) {}
-    // end
 
     private static SpaceEndpoint endpoint(Spaces spaces) {
         Authenticator<String> users = (token, handshake) -> Optional.of(token);
-        // snippet: rule-endpoint
         return SpaceEndpoint.builder(spaces, users, (user, space) -> Access.WRITE)
                 .rule(UploadRule.documents("job/", Job.class))
                 .rule(UploadRule.readOnly("job/", Job.class, "price"))
                 .rule((user, upload) -> notAfterApproval(user, upload))
                 .build();
-        // end
     }
 
     // snippet: rule-own
@@ -54,7 +50,6 @@ final class UploadRulesTest {
             TestClient ann = server.client("ann");
             Space space = ann.sync("roof");
 
-            // snippet: rule-device
             var job = space.document("job/1");
             job.update(it -> it.at("price").assign(1L));
             job.update(it -> it.at("title").assign("Fix the roof"));
@@ -64,7 +59,6 @@ final class UploadRulesTest {
             SetAsideWork work = space.sync().setAside().get(0);
             String why = work.reason().message(); // clients cannot change 'price' of 'job/1'
             Object wanted = work.read().document("job/1").toMap().get("price"); // 1
-            // end
 
             assertEquals(new Job("Fix the roof", 100), now);
             assertEquals(now, office.document("job/1").read(Job.class));
