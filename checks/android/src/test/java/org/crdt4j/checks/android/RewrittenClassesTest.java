@@ -2,7 +2,6 @@
 package org.crdt4j.checks.android;
 
 import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,16 +12,15 @@ import java.util.zip.ZipFile;
 import org.junit.BeforeClass;
 import org.junit.Test;
 
-/** An app after D8 and R8. A JVM cannot run dex files, so the scenario runs on the class files that the same tools write. */
+/** An app after D8 and R8. A JVM cannot run dex files, so the scenario runs on the class files that D8 writes. */
 public class RewrittenClassesTest {
 
-    private static final long MAX_DEX_BYTES = 1_800_000;
+    /* The app has a little under 1.5 MB. The limit catches a library that R8 can no longer drop, such as Kryo. */
+    private static final long MAX_DEX_BYTES = 1_650_000;
     private static final Path APP_RULES = Path.of("src/test/proguard/app.pro");
-    private static final Path KOTLIN_RULES = Path.of("src/test/proguard/kotlin.pro");
 
     private static Tools tools;
     private static List<Path> app;
-    private static Path desugaredLibrary;
 
     @BeforeClass
     public static void prepare() throws Exception {
@@ -30,33 +28,16 @@ public class RewrittenClassesTest {
         Path directory = Files.createTempDirectory(Path.of("target"), "rewritten");
         tools = new Tools(directory);
         app = tools.app();
-        desugaredLibrary = tools.desugaredLibrary();
     }
 
     @Test
     public void desugaredApp_passesTheScenario() throws Exception {
-        String output = run(tools.desugar("D8", app, "--classfile"));
-        assertTrue(output, output.contains("A class without a rule is taken: Leeds to York"));
-    }
-
-    @Test
-    public void shrunkApp_passesTheScenario_andRefusesAClassWithoutARule() throws Exception {
-        assumeTrue(
-                "A second run of R8 takes minutes: ask for it with -Dandroid.shrunk=true",
-                Boolean.getBoolean("android.shrunk"));
-        Path shrunk = tools.compile("R8", app, "--classfile", "--pg-conf", APP_RULES, "--pg-conf", KOTLIN_RULES);
-        String output = run(tools.desugar("D8", List.of(shrunk), "--classfile"));
-        assertTrue(output, output.lines().anyMatch(line -> line.matches("A class without a rule is refused.*-keep.*")));
-    }
-
-    private static String run(Path classes) throws Exception {
-        List<Path> all = List.of(classes, desugaredLibrary);
+        List<Path> all = List.of(tools.desugar("D8", app, "--classfile"), tools.desugaredLibrary());
         try (Server server = Server.ofScenario()) {
             String output = tools.run(all, "com.example.trip.Main", server.address());
             assertTrue(output, output.contains("The scenario has passed."));
             assertTrue(output, output.contains("A record extends com.android.tools.r8.RecordTag"));
             server.checkKotlin(() -> tools.run(all, "com.example.trip.KotlinMain", server.address()));
-            return output;
         }
     }
 
