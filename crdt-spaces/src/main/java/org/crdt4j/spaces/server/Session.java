@@ -379,7 +379,9 @@ final class Session implements QueuedSession {
             refuse(user == null ? null : user.name(), new SyncReason(kind, String.valueOf(refusal.getMessage())));
         } catch (RuntimeException | Error failure) {
             hub.failed("a client cannot be served now", failure);
-            end(FAILED, "the server has failed");
+            SyncReason reason = new SyncReason(Kind.SERVER_CANNOT_STORE, "the server has failed");
+            end(FAILED, reason.message());
+            hub.refusals.add(user == null ? null : user.name(), null, reason);
         }
     }
 

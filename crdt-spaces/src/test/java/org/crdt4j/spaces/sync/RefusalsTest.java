@@ -102,6 +102,20 @@ final class RefusalsTest {
     }
 
     @Test
+    void anOutageOfTheLoginServiceIsCounted() {
+        Authenticator<String> unreachable = (token, handshake) -> {
+            throw new IllegalStateException("the login service does not answer");
+        };
+        try (Spaces spaces = Spaces.builder("server").store(database).open();
+                SpaceEndpoint endpoint = SpaceEndpoint.builder(spaces, unreachable, (user, space) -> Access.WRITE)
+                        .build()) {
+            newerApp(new Cable(endpoint)).space("notes").set("lines").add("one");
+            Line.until(() -> endpoint.refusals().get(Kind.SERVER_CANNOT_STORE) > 0);
+            assertEquals(0, endpoint.refusals().get(Kind.LOGIN_NEEDED));
+        }
+    }
+
+    @Test
     void aFullSpaceTakesRemovalsOfEveryKindAndThenAdditions() {
         Server server = server(limits -> limits.maxSpaceBytes(FULL));
         Space there = server.space("drive");
