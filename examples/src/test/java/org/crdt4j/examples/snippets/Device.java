@@ -4,6 +4,7 @@ package org.crdt4j.examples.snippets;
 // snippet: plan-device
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.jdbc.JdbcStore;
@@ -26,10 +27,12 @@ public class Device {
 
     /** Waits until the device and the server agree, or until there is a reason why they cannot. */
     static String trySync(Space space) {
+        // These two reasons also occur for a moment while all is well, for example if the server is slow.
+        Set<SyncReason.Kind> passing = Set.of(SyncReason.Kind.CONNECTING, SyncReason.Kind.SERVER_CANNOT_STORE);
         CompletableFuture<String> problem = new CompletableFuture<>();
         Subscription reports = space.sync()
                 .onReport(report -> report.reason()
-                        .filter(reason -> reason.kind() != SyncReason.Kind.CONNECTING)
+                        .filter(reason -> !passing.contains(reason.kind()))
                         .ifPresent(reason -> problem.complete("only on this device: " + reason.kind())));
         try (reports) {
             CompletableFuture<Void> synced = space.sync().synced();
