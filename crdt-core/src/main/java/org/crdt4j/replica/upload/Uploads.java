@@ -82,7 +82,7 @@ public final class Uploads {
             VersionVector seen, int maxBytes, List<byte[]> stored, Supplier<DotlessChanges> dotless) {
         List<Message.AnyPush> pushes = knownPushes(seen, () -> stored);
         if (!pushes.isEmpty()) {
-            return messages(new PushJoin(state.codec(), unreadable.types()).join(pushes, maxBytes), maxBytes);
+            return messages(pushes, maxBytes); // not joined, so that a server can later refuse single ones
         }
         DotlessChanges known = dotless.get();
         Map<Effect.Key, Message.Row> rows = known.completeIn(state); // first, since the next step may make events

@@ -150,6 +150,47 @@ final class HeldBackTest {
     }
 
     @Test
+    void aRuleRefusesOnlySingleChangesOfRevokedWork() {
+        restart(older(this::withRule), () -> {});
+        workWithoutAccess(() -> space.register("price").assign(1));
+
+        until(() -> setAside().equals(List.of(Set.of("price"))));
+        done(space.sync().synced());
+        assertEquals("before after", office().text("note").toString());
+        assertEquals(3, office().counter("hours").value());
+        assertEquals(Optional.empty(), office().register("price").value());
+    }
+
+    @Test
+    void aLargeValueInRevokedWorkHoldsBackOnlyItself() {
+        workWithoutAccess(() -> space.list("photos").add(LARGE));
+
+        until(() -> setAside().equals(List.of(Set.of("photos"))));
+        until(() -> office().text("note").toString().equals("before after"));
+        assertEquals(
+                List.of(LARGE),
+                upgrade(newer(endpoint -> endpoint)).list("photos").elements());
+        assertEquals(3, office().counter("hours").value());
+    }
+
+    /* Makes a change among good ones. All are set aside because the access is revoked, and then the access returns. */
+    private void workWithoutAccess(Runnable change) {
+        done(space.sync().confirm(() -> space.flag("started").enable()));
+        offline(() -> {
+            space.text("note").append("before");
+            space.counter("hours").increment(1);
+            change.run();
+            space.text("note").append(" after");
+            space.counter("hours").increment(2);
+            devices.access.put("ann s", Access.NONE);
+        });
+        until(() -> space.sync().status().state() == State.DENIED
+                && space.sync().report().setAside() == 1);
+        devices.access.put("ann s", Access.WRITE);
+        server.endpoint().accessChanged("s");
+    }
+
+    @Test
     void aResetGivesUpWorkThatIsHeldBack() {
         offline(() -> {
             space.list("photos").add(LARGE);
