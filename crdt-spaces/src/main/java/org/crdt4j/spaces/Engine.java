@@ -202,10 +202,11 @@ final class Engine {
         }
 
         @Override
-        public void deletedByAnother(String space, Replica closing, VersionVector stored) {
-            if (client != null) {
-                client.otherPrograms().deleted(space, closing, stored);
-            }
+        public CompletableFuture<Boolean> deletedByAnother(
+                String space, int generation, Replica closing, VersionVector stored) {
+            return client == null
+                    ? CompletableFuture.completedFuture(false)
+                    : client.otherPrograms().deleted(space, generation, closing, stored);
         }
 
         @Override

@@ -70,7 +70,8 @@ public final class Space extends RoutedObjects {
      *
      * @param changes changes objects of this or other spaces, on the thread that calls it; this is no transaction
      * @return a future that completes when the store has these changes, and the earlier ones of the same spaces. It waits while the store does
-     *     not answer, and fails with a {@link LostChangesException} if the changes are dropped
+     *     not answer, and fails with a {@link LostChangesException} if the changes are dropped. At a client whose access is revoked meanwhile, it
+     *     completes when the changes are stored as work that was set aside
      */
     public CompletableFuture<Void> confirm(Runnable changes) {
         Objects.requireNonNull(changes, "changes");

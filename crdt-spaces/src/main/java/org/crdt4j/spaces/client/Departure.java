@@ -2,6 +2,9 @@
 package org.crdt4j.spaces.client;
 
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.OwnChanges;
@@ -118,14 +121,19 @@ final class Departure {
         }
     }
 
-    /** Takes the loaded copy when it is closed, and sets aside what the application has changed until then. Thread-safe. */
-    void closing(Replica replica) {
+    /**
+     * Takes the loaded copy when it is closed, and sets aside what the application has changed until then. Thread-safe.
+     *
+     * @return whether the changes are stored as work that awaits access
+     */
+    CompletableFuture<Boolean> closing(Replica replica) {
         Taken last = taken;
         if (last == null) {
-            return;
+            return CompletableFuture.completedFuture(false);
         }
         try {
-            setAsideLate(client, track.space, reason, generation, replica, last.version, last.sources);
+            Late late = Late.of(replica, last.version, last.sources);
+            return store(client, track.space, () -> late.keep(client, track.space, reason, generation));
         } finally {
             client.post(() -> end(last));
         }
@@ -145,31 +153,56 @@ final class Departure {
         client.rounds.publish(track);
     }
 
-    /** Sets aside what a replica has beyond the stored version, since another program has deleted its space from the device. Thread-safe. */
-    static void deletedByAnother(Client client, String space, Replica closing, VersionVector stored) {
-        setAsideLate(client, space, Reasons.DROPPED_BY_ANOTHER, -1, closing, stored, noSources(client, space));
+    /**
+     * Sets aside what a replica has beyond the stored version, since another program has deleted a generation of its space from the device.
+     * Thread-safe.
+     *
+     * @return whether the changes are stored as work that awaits access
+     */
+    static CompletableFuture<Boolean> deletedByAnother(
+            Client client, String space, int generationOnDevice, Replica closing, VersionVector stored) {
+        Late late = Late.of(closing, stored, noSources(client, space));
+        return store(client, space, () -> {
+            OptionalInt revoked = client.shelf.revokedAt(space, generationOnDevice);
+            SyncReason reason = revoked.isPresent() ? Reasons.NO_ACCESS : Reasons.DROPPED_BY_ANOTHER;
+            return late.keep(client, space, reason, revoked.orElse(-1));
+        });
     }
 
-    private static void setAsideLate(
-            Client client,
-            String space,
-            SyncReason reason,
-            int generation,
-            Replica closing,
-            VersionVector kept,
-            OwnChanges.Sources sources) {
-        long lastEvent = closing.version().get(closing.id());
-        if (lastEvent <= kept.get(closing.id())) {
-            return;
+    /* The result is false if the step fails, or if the client is closed before it. */
+    private static CompletableFuture<Boolean> store(Client client, String space, BooleanSupplier step) {
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        client.post(
+                () -> {
+                    try {
+                        result.complete(step.getAsBoolean());
+                    } catch (RuntimeException failure) { // onLost has got them
+                        Client.LOGGER.log(
+                                Level.WARNING, "changes of space '" + space + "' cannot be set aside", failure);
+                    } finally {
+                        result.complete(false);
+                    }
+                },
+                () -> result.complete(false));
+        return result;
+    }
+
+    /** The changes of a closed copy that are neither in the store nor set aside; perhaps none. */
+    private record Late(String key, OwnChanges changes) {
+
+        static Late of(Replica closing, VersionVector kept, OwnChanges.Sources sources) {
+            long lastEvent = closing.version().get(closing.id());
+            return new Late(
+                    "late " + closing.id() + " " + lastEvent,
+                    lastEvent <= kept.get(closing.id()) ? OwnChanges.NONE : OwnChanges.since(closing, kept, sources));
         }
-        String key = "late " + closing.id() + " " + lastEvent;
-        OwnChanges late = OwnChanges.since(closing, kept, sources);
-        client.post(() -> {
-            try {
-                client.shelf.keep(space, key, reason, generation, late);
-            } catch (RuntimeException failure) { // onLost has got them
-                Client.LOGGER.log(Level.WARNING, "changes of space '" + space + "' cannot be set aside", failure);
+
+        /** Sets them aside, and returns whether they await access. */
+        boolean keep(Client client, String space, SyncReason reason, int generation) {
+            if (!changes.objects().isEmpty()) {
+                client.shelf.keep(space, key, reason, generation, changes);
             }
-        });
+            return reason.kind() == SyncReason.Kind.NO_ACCESS;
+        }
     }
 }

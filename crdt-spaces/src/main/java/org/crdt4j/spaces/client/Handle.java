@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.sync.Presence;
 import org.crdt4j.spaces.sync.SetAsideWork;
 import org.crdt4j.spaces.sync.SpaceSync;
@@ -104,6 +105,7 @@ final class Handle implements SpaceSync {
         Track track = client.track(space);
         long before = track.edits.get();
         int drops = track.drops.get();
+        int generation = track.cursor.generation();
         boolean hadUnsent = track.hasUnsent();
         CompletableFuture<Void> future = new CompletableFuture<>();
         CompletableFuture<Void> onDevice = client.spaces.confirm(space, changes);
@@ -118,10 +120,26 @@ final class Handle implements SpaceSync {
                         future);
             } else {
                 Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                track.fail(future, Reasons.ofDevice(cause, String.valueOf(cause.getMessage())));
+                track.fail(
+                        future,
+                        isRevocation(cause, generation)
+                                ? Reasons.NO_ACCESS
+                                : Reasons.ofDevice(cause, String.valueOf(cause.getMessage())));
             }
         });
         return future;
+    }
+
+    /* A revocation that another program has found looks like a deletion here. */
+    private boolean isRevocation(Throwable failure, int generation) {
+        try {
+            return failure instanceof LostChangesException loss
+                    && (loss.reason() == LostChangesException.Reason.REVOKED
+                            || (loss.reason() == LostChangesException.Reason.DELETED
+                                    && client.shelf.revokedAt(space, generation).isPresent()));
+        } catch (RuntimeException unreadable) { // the future has to fail all the same
+            return false;
+        }
     }
 
     @Override

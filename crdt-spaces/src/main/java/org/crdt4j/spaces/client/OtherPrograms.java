@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.client;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
@@ -46,9 +47,12 @@ public final class OtherPrograms {
         }
     }
 
-    /** Sets aside what a replica has beyond the stored version, since another program has deleted its space from the device. */
-    public void deleted(String space, Replica closing, VersionVector stored) {
-        Departure.deletedByAnother(client, space, closing, stored);
+    /**
+     * Sets aside what a replica has beyond the stored version, since another program has deleted a generation of its space from the device. The
+     * future tells whether that is stored as work that awaits access.
+     */
+    public CompletableFuture<Boolean> deleted(String space, int generation, Replica closing, VersionVector stored) {
+        return Departure.deletedByAnother(client, space, generation, closing, stored);
     }
 
     /** Looks soon at the spaces that are not loaded. */

@@ -213,6 +213,9 @@ final class Round {
     }
 
     private void apply(Frame.State answer) {
+        if (track.isDenied) {
+            client.shelf.load(); // another program may have set work aside since the revocation
+        }
         Cursor before = track.cursor;
         VersionVector known = answer.keepsSigned() ? before.signed().version() : VersionVector.empty();
         VersionVector server = answer.version().applyTo(known);

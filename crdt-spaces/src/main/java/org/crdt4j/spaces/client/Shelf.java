@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -23,6 +24,8 @@ import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.protocol.Input;
+import org.crdt4j.spaces.protocol.Output;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SetAsideWork;
@@ -38,6 +41,7 @@ final class Shelf {
     private static final String PREFIX = Secrets.SET_ASIDE;
     private static final String CHANGES = "changes of ";
     private static final String SURROUNDINGS = "surroundings of ";
+    private static final String REVOCATION = "revocation of ";
     private static final int PAGE = 500;
 
     private final Client client;
@@ -160,7 +164,26 @@ final class Shelf {
                 track.cursor.signed().generation(),
                 changes,
                 false);
+        if (reason.kind() == SyncReason.Kind.NO_ACCESS) { // for other programs, which may have unstored changes
+            Output generations = new Output()
+                    .count(head.generation())
+                    .count(track.cursor.signed().generation() + 1L);
+            edit.marks.put(revocationMark(track.space), generations.toBytes());
+        }
         return client.spaces.deviceStore().delete(track.space, head, Secrets.SPACE, edit.marks) ? edit : null;
+    }
+
+    /** Returns the generation that a space had at the server, if some generation of it has left the device because it was revoked. */
+    OptionalInt revokedAt(String space, int generationOnDevice) {
+        byte[] mark = client.spaces.deviceStore().mark(Secrets.SPACE, revocationMark(space));
+        Input in = mark == null ? null : new Input(mark);
+        return in != null && in.count() == generationOnDevice
+                ? OptionalInt.of(in.count(Integer.MAX_VALUE) - 1)
+                : OptionalInt.empty();
+    }
+
+    private static String revocationMark(String space) {
+        return REVOCATION + UUID.nameUUIDFromBytes(space.getBytes(StandardCharsets.UTF_8));
     }
 
     /** What one commit changes. */
@@ -223,6 +246,13 @@ final class Shelf {
             pieces.forEach(edit::remove);
             write(edit);
         }
+    }
+
+    /** Discards the work of a space that this program or another one has held back. */
+    void discardHeldBack(String space) {
+        discard(stored().stream()
+                .filter(work -> work.space().equals(space) && work.isHeldBack())
+                .toList());
     }
 
     /** Keeps work with a reason for which it is never sent. */

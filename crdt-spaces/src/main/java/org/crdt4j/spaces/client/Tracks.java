@@ -7,8 +7,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
@@ -119,10 +121,12 @@ final class Tracks {
         return copy;
     }
 
-    /** Deletes a space and its unsent changes from the device, and returns what it was. */
+    /** Deletes a space and its unsent changes from the device, also those that are held back, and returns what it was. */
     ReplicaObjects delete(Track track) {
+        client.shelf.discardHeldBack(track.space); // first, so that a crash cannot leave them to be sent
         Consumer<LoadedSpace> deletion = loaded -> client.spaces.deviceStore().delete(track.space);
-        return remove(track, SpaceHost.Cause.ASKED, Reasons.LEFT, deletion, late -> {});
+        return remove(
+                track, SpaceHost.Cause.ASKED, Reasons.LEFT, deletion, late -> CompletableFuture.completedFuture(false));
     }
 
     private ReplicaObjects remove(
@@ -130,7 +134,7 @@ final class Tracks {
             SpaceHost.Cause cause,
             SyncReason reason,
             Consumer<LoadedSpace> deletion,
-            Consumer<Replica> closing) {
+            Function<Replica, CompletableFuture<Boolean>> closing) {
         long edits = track.edits.get();
         int drops = track.drops.get();
         ReplicaObjects copy = client.spaces.drop(
@@ -160,11 +164,14 @@ final class Tracks {
             return false;
         }
         Cursor cursor = stored(track.space, generation);
+        boolean isRevoked =
+                client.shelf.revokedAt(track.space, track.cursor.generation()).isPresent();
+        SyncReason reason = isRevoked ? Reasons.NO_ACCESS : Reasons.DROPPED_BY_ANOTHER;
         client.shelf.load();
         track.drops.incrementAndGet();
-        restart(track, cursor, Reasons.DROPPED_BY_ANOTHER);
+        restart(track, cursor, reason);
         if (track.hasUnsent()) {
-            track.fail(Reasons.DROPPED_BY_ANOTHER);
+            track.fail(reason);
         }
         client.rounds.consider(track);
         return true;

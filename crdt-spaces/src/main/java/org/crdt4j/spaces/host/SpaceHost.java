@@ -141,9 +141,9 @@ public final class SpaceHost implements Archive.Host {
         spaces.await(confirmation);
     }
 
-    /** Runs code of the application, and returns a future that completes when the store has its changes. */
+    /** Runs code of the application, and returns a future that completes when the logs have its changes. */
     public CompletableFuture<Void> confirm(String space, Runnable changes) {
-        return spaces.confirm(space, Objects.requireNonNull(changes, "changes"));
+        return spaces.confirmInLog(space, Objects.requireNonNull(changes, "changes"));
     }
 
     /** Throws if the calling thread holds the lock of a space, and so must not wait for another thread. */
@@ -181,7 +181,8 @@ public final class SpaceHost implements Archive.Host {
      * @param deletion makes the store delete the loaded space
      * @param deleted runs once the store has deleted it, before the application can notice; on any thread, and perhaps repeatedly
      * @param hasLoss tells from the last version whether the application has to hear of lost changes
-     * @param closing gets the replica when it can no longer be changed; on any thread
+     * @param closing gets the replica when it can no longer be changed, and tells whether its changes are stored as work that awaits access;
+     *     on any thread
      */
     public ReplicaObjects drop(
             String space,
@@ -189,7 +190,7 @@ public final class SpaceHost implements Archive.Host {
             Consumer<LoadedSpace> deletion,
             Runnable deleted,
             Predicate<VersionVector> hasLoss,
-            Consumer<Replica> closing) {
+            Function<Replica, CompletableFuture<Boolean>> closing) {
         Reason reason = switch (cause) {
             case ASKED, DELETED -> Reason.DELETED;
             case REVOKED -> Reason.REVOKED;

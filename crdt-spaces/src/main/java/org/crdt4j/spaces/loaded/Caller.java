@@ -82,8 +82,12 @@ public final class Caller {
         }
     }
 
-    /** Runs code, and returns a future for the changes of all spaces that it used. */
-    static CompletableFuture<Void> confirm(Runnable code) {
+    /**
+     * Runs code, and returns a future for the changes of all spaces that it used.
+     *
+     * @param mayBeAside whether changes also count as stored if a client has set them aside as revoked work
+     */
+    static CompletableFuture<Void> confirm(Runnable code, boolean mayBeAside) {
         checkOutside("confirm");
         Caller outer = CONFIRMING.get();
         Caller mine = new Caller();
@@ -96,9 +100,12 @@ public final class Caller {
                 outer.used.addAll(mine.used);
             }
         }
+        /* A listener keeps its space from being closed, so it would wait for itself. */
+        Function<LoadedSpace, CompletableFuture<Void>> confirmation = mayBeAside && INNERMOST.get() == null
+                ? LoadedSpace::confirmationInLogOrAside
+                : LoadedSpace::confirmation;
         return mine.used.size() == 1
-                ? mine.used.iterator().next().confirmation()
-                : CompletableFuture.allOf(
-                        mine.used.stream().map(LoadedSpace::confirmation).toArray(CompletableFuture<?>[]::new));
+                ? confirmation.apply(mine.used.iterator().next())
+                : CompletableFuture.allOf(mine.used.stream().map(confirmation).toArray(CompletableFuture<?>[]::new));
     }
 }

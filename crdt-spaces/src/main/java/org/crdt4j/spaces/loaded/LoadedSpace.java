@@ -55,10 +55,14 @@ public final class LoadedSpace extends Cached {
      * @param isReported whether the application hears of a loss
      * @param hasLoss whether changes that the device has stored are lost
      * @param deleted runs before the application can see the space empty; may be repeated
-     * @param closing gets the replica when it can no longer be changed
+     * @param closing gets the replica when it can no longer be changed, and tells whether its changes are stored as work that awaits access
      */
     public record Dropping(
-            Reason reason, boolean isReported, boolean hasLoss, Runnable deleted, Consumer<Replica> closing) {}
+            Reason reason,
+            boolean isReported,
+            boolean hasLoss,
+            Runnable deleted,
+            Function<Replica, CompletableFuture<Boolean>> closing) {}
 
     /**
      * The result of a query of the replica.
@@ -83,6 +87,7 @@ public final class LoadedSpace extends Cached {
     final Unconfirmed unconfirmed;
 
     private final Settings settings;
+    private final Executor callbacks;
     private final Cache<String, LoadedSpace> cache;
     private final Diagnostics diagnostics;
     private final Losses losses;
@@ -90,6 +95,9 @@ public final class LoadedSpace extends Cached {
     private final Consumer<LoadedSpace> changed;
     private final String name;
     private final Replica replica;
+
+    /* Whether a client has stored the last changes after all, although the space has left its device. Null at a server. */
+    private final @Nullable CompletableFuture<Boolean> areLastChangesKept;
 
     /* The monitor may be taken under the lock of the replica. No other lock is taken under it. */
     @GuardedBy("this")
@@ -146,11 +154,13 @@ public final class LoadedSpace extends Cached {
         super(cache);
         this.name = name;
         this.settings = settings;
+        this.callbacks = callbacks;
         this.cache = cache;
         this.diagnostics = diagnostics;
         this.losses = losses;
         this.wiring = wiring;
         this.changed = changed;
+        areLastChangesKept = settings.isClient() ? new CompletableFuture<>() : null;
         replica = wiring.replica(name).open();
         replica.listenerCalls().forPeersBy(calls);
         unconfirmed = new Unconfirmed(replica, () -> changed.accept(this), this::edited, callbacks);
@@ -704,21 +714,27 @@ public final class LoadedSpace extends Cached {
             }
         }
         unconfirmed.fail(first);
+        if (reason == Reason.CLOSED && areLastChangesKept != null) {
+            callbacks.execute(() -> areLastChangesKept.complete(false));
+        }
         return first;
     }
 
     /* The application of a client may have changed this copy while the space was being deleted from the device. */
-    private void passOnLastChanges() {
+    private CompletableFuture<Boolean> passOnLastChanges() {
         Dropping drop = dropping;
         try {
             if (drop != null) {
-                drop.closing.accept(replica);
-            } else if (settings.isClient() && isDeleted() && !unconfirmed.isEmpty()) {
-                wiring.deletedByAnother(name, replica, storedVersion());
+                return drop.closing.apply(replica);
+            } else if (isDeleted()) {
+                return unconfirmed.isEmpty()
+                        ? CompletableFuture.completedFuture(true)
+                        : wiring.deletedByAnother(name, generation.number(), replica, storedVersion());
             }
         } catch (RuntimeException failure) { // onLost gets them all the same
             diagnostics.failed("the last changes of space '" + name + "' cannot be set aside", failure);
         }
+        return CompletableFuture.completedFuture(false);
     }
 
     /** Returns the version of the replica without the events of its own that the store has not confirmed. */
@@ -768,10 +784,47 @@ public final class LoadedSpace extends Cached {
         return unconfirmed.confirmation();
     }
 
+    /**
+     * Like {@link #confirmation}, but it also succeeds if a client stores the changes as revoked work, which it sends when the access returns.
+     * That is decided when this copy is closed, so a thread that is using the copy must not wait for the result.
+     */
+    CompletableFuture<Void> confirmationInLogOrAside() {
+        CompletableFuture<Void> inLog = confirmation();
+        if (areLastChangesKept == null || (inLog.isDone() && !inLog.isCompletedExceptionally())) {
+            return inLog;
+        }
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        var unused = inLog.whenComplete((done, failure) -> {
+            if (failure == null) {
+                result.complete(null);
+            } else if (failure instanceof LostChangesException loss && mayBeRevoked(loss)) {
+                var unusedToo = areLastChangesKept.thenApply(
+                        areKept -> areKept ? result.complete(null) : result.completeExceptionally(loss));
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
+        unused = result.whenComplete((done, failure) -> inLog.cancel(false)); // a wait that was given up is forgotten
+        return result;
+    }
+
+    /* This copy does not know why another program has deleted the space. */
+    private boolean mayBeRevoked(LostChangesException loss) {
+        return loss.reason() == Reason.REVOKED || (loss.reason() == Reason.DELETED && dropping == null);
+    }
+
     @Override
     protected void close() {
         unconfirmed.detach();
-        passOnLastChanges();
+        if (areLastChangesKept != null) {
+            var unused = passOnLastChanges().thenAccept(areKept -> {
+                if (lost == null) { // nobody waits yet
+                    areLastChangesKept.complete(areKept);
+                } else {
+                    callbacks.execute(() -> areLastChangesKept.complete(areKept));
+                }
+            });
+        }
         replica.close();
         reportLoss();
         synchronized (this) {

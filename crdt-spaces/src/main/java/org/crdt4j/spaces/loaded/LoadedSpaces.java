@@ -86,13 +86,20 @@ public final class LoadedSpaces {
 
     /** Runs code, and returns a future for its changes and for the earlier changes of a space. */
     public CompletableFuture<Void> confirm(String space, Runnable changes) {
-        return Caller.confirm(() -> {
-            LoadedSpace loaded = cache.peek(space);
-            if (loaded != null && (!loaded.isStale() || loaded.awaitsSuccessor())) {
-                Caller.note(loaded);
-            }
-            changes.run();
-        });
+        return Caller.confirm(() -> change(space, changes), true);
+    }
+
+    /** Like {@link #confirm}, but the future also fails if a client has stored the changes as revoked work. */
+    public CompletableFuture<Void> confirmInLog(String space, Runnable changes) {
+        return Caller.confirm(() -> change(space, changes), false);
+    }
+
+    private void change(String space, Runnable changes) {
+        LoadedSpace loaded = cache.peek(space);
+        if (loaded != null && (!loaded.isStale() || loaded.awaitsSuccessor())) {
+            Caller.note(loaded);
+        }
+        changes.run();
     }
 
     /** Returns a future that says whether a space has got the changes of a token in time. */

@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.loaded;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
@@ -30,8 +31,11 @@ public interface Wiring {
     /** Reports that a client has read a space from its store, which took it from one version to another. It is called under the lock of the replica. */
     void read(String space, VersionVector before, VersionVector after);
 
-    /** Reports that another program has deleted a space from the store of a client, while the replica had changes beyond a stored version. */
-    void deletedByAnother(String space, Replica closing, VersionVector stored);
+    /**
+     * Reports that another program has deleted a generation of a space from the store of a client, while the replica had changes beyond a stored
+     * version. The future tells whether they are stored as work that awaits access.
+     */
+    CompletableFuture<Boolean> deletedByAnother(String space, int generation, Replica closing, VersionVector stored);
 
     /** Reports that the log of a space is long enough for a snapshot. */
     void snapshotIsDue(String space);

@@ -68,8 +68,8 @@ public interface SpaceSync {
 
     /**
      * Deletes the space from this device, with its unsent changes, and stops synchronising it until its next use. The server keeps it. Wait
-     * for {@link #synced} first if the changes matter. Work that was set aside earlier stays, and while that awaits access, the space is still
-     * synchronised.
+     * for {@link #synced} first if the changes matter. Values that are held back because the server cannot take them yet are deleted too.
+     * Other work that was set aside earlier stays, and while that awaits access, the space is still synchronised.
      *
      * @return the objects as they were, for reading
      */

@@ -213,6 +213,25 @@ final class HeldBackTest {
     }
 
     @Test
+    void deletingTheSpaceFromTheDeviceDeletesWorkThatIsHeldBack() {
+        offline(() -> {
+            space.list("photos").add(LARGE);
+            space.text("note").append("hello");
+        });
+        until(() -> office().text("note").toString().equals("hello"));
+        assertWaits(Kind.LIMIT);
+        assertEquals(List.of(Set.of("photos")), setAside());
+
+        space.sync().deleteFromDevice();
+        assertEquals(List.of(), app.sync().setAside());
+
+        restart(newer(endpoint -> endpoint), () -> {});
+        done(space.sync().synced());
+        assertEquals("hello", space.text("note").toString());
+        assertEquals(List.of(), office().list("photos").elements());
+    }
+
+    @Test
     void aValueStaysInItsSpaceUntilItIsInTheWay() {
         assertEquals(
                 Kind.CONFLICTING_CLASSES,

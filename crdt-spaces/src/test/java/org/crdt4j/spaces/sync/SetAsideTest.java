@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.VersionVector;
@@ -383,11 +384,16 @@ final class SetAsideTest {
         bob.goOnline();
         deletion.awaitArrival();
         Line.Held commit = bob.line().holdCommitOfChanges();
-        job.counter("hours").increment(4);
+        CompletableFuture<Void> onDevice =
+                job.confirm(() -> job.counter("hours").increment(4));
+        CompletableFuture<Void> atServer = job.sync().synced();
         commit.awaitArrival();
         deletion.resume();
         bob.await("job", State.DENIED);
         commit.resume();
+        done(onDevice);
+        assertEquals(Kind.NO_ACCESS, ReportsTest.kindOf(atServer));
+        assertEquals(2, job.sync().setAside().size());
         until(() -> job.sync().report().setAside() == 2);
         assertEquals(
                 Set.of(3L, 4L),
@@ -398,6 +404,48 @@ final class SetAsideTest {
         grant(Access.WRITE);
         until(() -> !job.sync().status().hasUnsent());
         assertEquals(7, server.space("job").counter("hours").value());
+    }
+
+    /* A second program without a network adds 4 hours, and the first one removes the space before these are stored. */
+    private CompletableFuture<Void> changeOfAnotherProgramDuring(Runnable removal) {
+        bobWorksOffline();
+        Cable noNetwork = new Cable(server.endpoint());
+        noNetwork.cut();
+        Device other = devices.device(() -> "bob", noNetwork, bob.store());
+        Space job = other.space("job");
+        stored(job, () -> add(job, "ladder"));
+        Line.Held commit = other.line().holdCommitOfChanges();
+        CompletableFuture<Void> onDevice =
+                job.confirm(() -> job.counter("hours").increment(4));
+        commit.awaitArrival();
+        removal.run();
+        commit.resume();
+        done(onDevice.exceptionally(failure -> null));
+        other.spaces().close();
+        return onDevice;
+    }
+
+    @Test
+    void anUnstoredChangeOfAnotherProgramIsRevokedWorkToo() {
+        done(changeOfAnotherProgramDuring(this::revoke));
+        assertEquals(List.of(Kind.NO_ACCESS, Kind.NO_ACCESS), kindsOfWork());
+
+        grant(Access.WRITE);
+        until(() -> kindsOfWork().isEmpty() && bob.status("job").state() == State.STORED);
+        assertEquals(7, server.space("job").counter("hours").value());
+    }
+
+    @Test
+    void anUnstoredChangeOfAnotherProgramIsNotConfirmedAfterAReset() {
+        assertTrue(changeOfAnotherProgramDuring(() -> bob.space("job").sync().reset())
+                .isCompletedExceptionally());
+        assertEquals(List.of(Kind.RESET, Kind.RESET), kindsOfWork());
+    }
+
+    private List<Kind> kindsOfWork() {
+        return bob.spaces().sync().setAside().stream()
+                .map(work -> work.reason().kind())
+                .toList();
     }
 
     @Test
