@@ -469,7 +469,7 @@ final class HeldBackTest {
 
         isPriceProtected = false;
         until(() -> {
-            cable.fire(delay -> delay.toSeconds() == 4);
+            cable.fire(delay -> delay.toSeconds() >= 4 && delay.toSeconds() != 15); // all retries, but no heartbeat
             return setAside().isEmpty();
         });
         assertEquals(List.of(1, 2), office().list("price").elements());
