@@ -17,6 +17,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.SpaceSync;
 import org.crdt4j.spaces.sync.SyncStatus;
 
 /** Edits and mishaps that a seed chooses, then calm, then the verdict. */
@@ -59,6 +60,7 @@ final class Story {
     private final Map<Long, Long> times = new HashMap<>();
 
     private boolean allMayWrite;
+    private boolean wasRestored;
 
     Story(World world, SplittableRandom random) {
         this.world = world;
@@ -300,6 +302,7 @@ final class Story {
         world.note(() -> "  back to " + times.get(backup));
         world.database.restore(backup);
         model.databaseRestored(backup);
+        wasRestored = true;
         world.devices.forEach(device -> World.SPACES.forEach(space -> model.allowDrop(device.name, space)));
         world.wires.forEach(wire -> wire.sent.clear());
         stopped.forEach(World.Server::start);
@@ -342,12 +345,20 @@ final class Story {
                 SyncStatus status = device.run.space(space).sync().status();
                 String where = space + " at " + device.name + ", " + status;
                 assertEquals(served, view(device.name, device.run.space(space)), where);
-                assertEquals(SyncStatus.State.STORED, status.state(), where);
+                assertEquals(expectedState(device.run.space(space).sync()), status.state(), where);
             }
             for (int kept = model.checkPromises(space, served); kept > 0; kept--) {
                 world.count("promises kept");
             }
         }
+    }
+
+    /* Revoked work cannot return if a restore has lost the changes that it builds on. The device has to keep it, and to say so. */
+    private SyncStatus.State expectedState(SpaceSync sync) {
+        boolean lacksBase = sync.status().toString().contains("build on something that the server does not have");
+        return wasRestored && lacksBase && !sync.setAside().isEmpty()
+                ? SyncStatus.State.REFUSED
+                : SyncStatus.State.STORED;
     }
 
     /* What the servers show has to be what a new one reads from the database. */
