@@ -58,7 +58,10 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
 
     /** Servers for editors: 2,000 and 20,000 pages, and 1,000 clients for ten seconds, in which Hocuspocus stores each document once. */
     static final Probe EDITORS = new Probe(
-            "servers for editors", EditorsProbe.class.getName(), List.of("2000", "20000", "1000", "8", "5"), 100);
+            "servers for editors",
+            EditorsProbe.class.getName(),
+            List.of("2000", "20000", "1000", "8", "5", "2000"),
+            300);
 
     Probe(String title, String main, List<String> arguments, double seconds) {
         this(title, main, arguments, seconds, HEAP_MIB);

@@ -63,6 +63,10 @@ final class Client implements WebSocket.Listener {
         send(message(state, 1, id, ++cursorMoves), AWARENESS);
     }
 
+    synchronized void close() {
+        sending = sending.thenCompose(socket -> socket.sendClose(WebSocket.NORMAL_CLOSURE, ""));
+    }
+
     synchronized String text() {
         return document.text("notes").value();
     }

@@ -282,12 +282,13 @@ public enum Measure {
     CACHE_PLAIN(CACHE, "cache", "a hit in Caffeine", "CacheHit.caffeine"),
 
     EDITORS_HEAP(EDITORS, "editors", "live heap with N stored pages, 20 open", "editors-heap", Target.absolute(30e6)),
-    EDITORS_PROCESSOR(
+    EDITORS_KEYSTROKE(
             EDITORS,
             "editors",
-            "processor time a second while N clients type",
-            "editors-processor",
-            Target.timesBestPeer(0.5)),
+            "processor time of a keystroke with N editors",
+            "editors-keystroke",
+            Target.timesBestPeer(1)),
+    EDITORS_COLD(EDITORS, "editors", "the same after a start", "editors-cold"),
     EDITORS_MEDIAN(EDITORS, "editors", "an edit to another client, median", "editors-median"),
     EDITORS_P99(EDITORS, "editors", "an edit to another client, p99", "editors-p99", Target.timesBestPeer(1)),
 

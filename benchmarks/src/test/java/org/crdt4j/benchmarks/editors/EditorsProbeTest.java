@@ -27,13 +27,19 @@ final class EditorsProbeTest {
         } catch (IOException missing) {
             abort("There is no npm here: the benchmark of editors was NOT tested.");
         }
-        Results results = new Results(EditorsProbe.measure(directory, new EditorsProbe.Sizes(20, 30, 10, 0, 1)));
+        Results results = new Results(EditorsProbe.measure(directory, new EditorsProbe.Sizes(20, 30, 10, 0, 1, 3)));
         assertEquals(
                 Map.of(
-                        Measure.EDITORS_HEAP, 6L,
-                        Measure.EDITORS_PROCESSOR, 3L,
-                        Measure.EDITORS_MEDIAN, 3L,
-                        Measure.EDITORS_P99, 3L),
+                        Measure.EDITORS_HEAP,
+                        6L,
+                        Measure.EDITORS_KEYSTROKE,
+                        6L,
+                        Measure.EDITORS_COLD,
+                        3L,
+                        Measure.EDITORS_MEDIAN,
+                        3L,
+                        Measure.EDITORS_P99,
+                        3L),
                 results.figures().stream().collect(Collectors.groupingBy(Figure::measure, Collectors.counting())));
     }
 }
