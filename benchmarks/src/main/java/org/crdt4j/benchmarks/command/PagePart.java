@@ -67,7 +67,7 @@ enum PagePart {
             case NODES -> List.of(Probe.PAIRS.briefly(15), Probe.CLUSTERS.briefly(40));
             case LIBRARIES -> List.of(Probe.SIZES.briefly(4));
             case CLIENTS -> List.of(Probe.CLIENTS);
-            case EDITORS -> List.of(Probe.EDITORS);
+            case EDITORS -> List.of(Probe.EDITORS_WITHOUT_KEYSTROKES);
             case SPACES ->
                 List.of(
                         Probe.spaces(List.of("writes", "listener", "load", "heap")),

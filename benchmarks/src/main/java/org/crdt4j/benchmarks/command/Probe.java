@@ -61,7 +61,11 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
             "servers for editors",
             EditorsProbe.class.getName(),
             List.of("2000", "20000", "1000", "8", "5", "2000"),
-            300);
+            560);
+
+    /** The same without the processor time of single keystrokes, whose warm-up takes minutes. */
+    static final Probe EDITORS_WITHOUT_KEYSTROKES = new Probe(
+            "servers for editors", EditorsProbe.class.getName(), List.of("2000", "20000", "1000", "8", "5", "0"), 100);
 
     Probe(String title, String main, List<String> arguments, double seconds) {
         this(title, main, arguments, seconds, HEAP_MIB);

@@ -16,7 +16,7 @@ import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.YText;
 
 /**
- * Measures the heap of each server with few and with many stored pages, its delays while many clients type, and the processor time of a
+ * Measures the heap of each server with few and with many stored pages, its load and delays while many clients type, and the processor time of a
  * keystroke. It needs Node.js and npm. The 20 open pages have 50 paragraphs; the others have one, so that storing them takes seconds.
  */
 public final class EditorsProbe {
@@ -65,8 +65,10 @@ public final class EditorsProbe {
                 probe.serve(contender);
             }
         }
-        for (Contender contender : Contender.values()) {
-            probe.keystrokes(contender);
+        if (sizes.keystrokes() > 0) {
+            for (Contender contender : Contender.values()) {
+                probe.keystrokes(contender);
+            }
         }
         return probe.entries;
     }
@@ -108,7 +110,7 @@ public final class EditorsProbe {
             }
             if (pages == sizes.manyPages()) {
                 Typing typing = new Typing(server, sizes);
-                typing.run();
+                time(Measure.EDITORS_PROCESSOR, contender, typing.run());
                 time(Measure.EDITORS_MEDIAN, contender, typing.delays.getValueAtPercentile(50));
                 time(Measure.EDITORS_P99, contender, typing.delays.getValueAtPercentile(99));
             }

@@ -36,13 +36,15 @@ final class Typing {
         this.sizes = sizes;
     }
 
-    /** Types, and records the delays. */
-    void run() throws InterruptedException {
+    /** Returns the processor time of the server for each second of typing. */
+    long run() throws InterruptedException {
         connect();
         warmUp();
         delays.reset();
+        long before = server.processorNanos();
         type();
         awaitRounds(sizes.rounds());
+        long used = server.processorNanos() - before;
         for (int id = 0; id < clients.size(); id++) {
             if (!clients.get(id)
                     .text()
@@ -50,6 +52,7 @@ final class Typing {
                 throw new IllegalStateException("the clients of a document differ");
             }
         }
+        return used / (sizes.rounds() * ROUND.toSeconds());
     }
 
     private void connect() {

@@ -282,6 +282,7 @@ public enum Measure {
     CACHE_PLAIN(CACHE, "cache", "a hit in Caffeine", "CacheHit.caffeine"),
 
     EDITORS_HEAP(EDITORS, "editors", "live heap with N stored pages, 20 open", "editors-heap", Target.absolute(30e6)),
+    EDITORS_PROCESSOR(EDITORS, "editors", "processor time a second while N clients type", "editors-processor"),
     EDITORS_KEYSTROKE(
             EDITORS,
             "editors",

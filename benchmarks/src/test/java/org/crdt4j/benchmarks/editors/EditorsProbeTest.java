@@ -34,6 +34,8 @@ final class EditorsProbeTest {
                         6L,
                         Measure.EDITORS_KEYSTROKE,
                         6L,
+                        Measure.EDITORS_PROCESSOR,
+                        3L,
                         Measure.EDITORS_COLD,
                         3L,
                         Measure.EDITORS_MEDIAN,
