@@ -15,7 +15,7 @@ import org.junit.Test;
 /** An app after D8 and R8. A JVM cannot run dex files, so the scenario runs on the class files that D8 writes. */
 public class RewrittenClassesTest {
 
-    /* The app has a little under 1.5 MB. The limit catches a library that R8 can no longer drop, such as Kryo. */
+    /* The app has about 1.64 MB. The limit catches further code that R8 cannot drop. */
     private static final long MAX_DEX_BYTES = 1_650_000;
     private static final Path APP_RULES = Path.of("src/test/proguard/app.pro");
 
