@@ -146,8 +146,11 @@ public final class BenchCommand {
         return run(request, only, Checkout.commit(repository), plan.steps(), plan.probes());
     }
 
-    private Run run(Request request, String only, String commit, List<Step> steps, List<Probe> probes)
+    private Run run(Request request, String only, String commit, List<Step> planned, List<Probe> probes)
             throws BenchException {
+        List<Step> steps = planned.stream()
+                .map(step -> step.withWarmupTimes(request.warmup()))
+                .toList();
         String jdk =
                 request.jdk().isPresent() ? Checkout.version(request.jdk().get()) : System.getProperty("java.version");
         err.printf(

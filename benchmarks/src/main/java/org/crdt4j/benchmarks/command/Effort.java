@@ -24,6 +24,10 @@ record Effort(int forks, int warmups, int iterations, int millis, int heapMiB) {
         return forks == 0 ? this : new Effort(forks, warmups, iterations, millis, newHeapMiB);
     }
 
+    Effort withWarmupTimes(int factor) {
+        return new Effort(forks, factor * warmups, iterations, millis, heapMiB);
+    }
+
     /** Returns the estimated time for short invocations, without the preparation of the data. */
     double seconds() {
         return Math.max(1, forks) * (warmups + iterations) * millis / 1000.0

@@ -39,6 +39,7 @@ final class Help {
           --only NAMES     workloads (W3, W3m, W6, W9, tree, text) or sections (workloads, elements, worst, ...), separated by commas
           --jdk DIR        the JDK to measure; default: the one that runs this command
           --jdbc URL       your PostgreSQL for --clients, --spaces or --page, in a schema that is created and dropped
+          --warmup N       makes each warm-up of JMH N times as long, for a machine on which the JVM compiles slowly
           --machine TEXT   description of the machine in the results; default: cores, memory, system
           --out DIR        where to write instead; the page of the repository stays as it is
 

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param machine the description of the machine
  * @param out the directory for the results
  * @param jdbc the URL of the database for spaces
+ * @param warmup the factor for the length of each warm-up of JMH
  */
 record Request(
         Task task,
@@ -34,7 +35,8 @@ record Request(
         Optional<Path> jdk,
         Optional<String> machine,
         Optional<Path> out,
-        Optional<String> jdbc) {
+        Optional<String> jdbc,
+        int warmup) {
 
     /** The tasks of the command. */
     enum Task {
@@ -99,7 +101,7 @@ record Request(
             .filter(task -> task != Task.WORKLOADS)
             .collect(Collectors.toUnmodifiableMap(task -> "--" + task.name().toLowerCase(Locale.ROOT), task -> task));
     private static final Map<String, Mode> MODES = Map.of("--quick", Mode.QUICK, "--smoke", Mode.SMOKE);
-    private static final Set<String> VALUED = Set.of("--only", "--jdk", "--machine", "--out", "--jdbc");
+    private static final Set<String> VALUED = Set.of("--only", "--jdk", "--machine", "--out", "--jdbc", "--warmup");
 
     static Request parse(List<String> arguments) throws BenchException {
         @Nullable Task task = null;
@@ -133,8 +135,16 @@ record Request(
                         Optional.ofNullable(values.get("--jdk")).map(Path::of),
                         Optional.ofNullable(values.get("--machine")),
                         Optional.ofNullable(values.get("--out")).map(Path::of),
-                        Optional.ofNullable(values.get("--jdbc")))
+                        Optional.ofNullable(values.get("--jdbc")),
+                        factor(values.getOrDefault("--warmup", "1")))
                 .checked();
+    }
+
+    private static int factor(String value) throws BenchException {
+        if (!value.matches("[1-9][0-9]?")) {
+            throw BenchException.usage("--warmup needs a whole number from 1 to 99");
+        }
+        return Integer.parseInt(value);
     }
 
     private static <T> T once(String argument, @Nullable T before, T now) throws BenchException {

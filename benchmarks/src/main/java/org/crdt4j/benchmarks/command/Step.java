@@ -17,6 +17,10 @@ record Step(Measure measure, Map<String, String> parameters, Effort effort) {
     /** The number of elements that a slow machine prepares per second, roughly. */
     private static final double PREPARED = 250_000;
 
+    Step withWarmupTimes(int factor) {
+        return new Step(measure, parameters, effort.withWarmupTimes(factor));
+    }
+
     /** Returns the description for the progress output. */
     String label() {
         return measure.workload() + " " + measure.title() + " " + String.join(", ", new TreeMap<>(parameters).values());
