@@ -21,32 +21,6 @@ import org.junit.jupiter.api.Test;
 /** The code of docs/guide/application-tests.md. */
 class ApplicationTestsTest {
 
-    // snippet: sync-helper
-    /** Gives each of two replicas what it lacks. */
-    static void sync(Replica one, Replica other) {
-        one.deltasSince(other.version()).forEach(other::receive);
-        other.deltasSince(one.version()).forEach(one::receive);
-    }
-    // end
-
-    @Test
-    void conflict() {
-        // snippet: test-conflict
-        try (Replica eu = Replica.builder("eu").open();
-                Replica us = Replica.builder("us").open()) {
-            eu.set("cart").add("milk");
-            sync(eu, us);
-
-            eu.set("cart").remove("milk"); // both are cut off from each other ...
-            us.set("cart").add("milk");
-            sync(eu, us); // ... and meet again
-
-            assertTrue(eu.set("cart").contains("milk"));
-            assertEquals(eu.set("cart").snapshot(), us.set("cart").snapshot());
-        }
-        // end
-    }
-
     @Test
     void clock() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));

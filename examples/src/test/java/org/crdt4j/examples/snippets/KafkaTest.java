@@ -22,26 +22,25 @@ import org.junit.jupiter.api.Test;
 final class KafkaTest {
 
     @Test
-    void objects() throws Exception {
+    void objects() throws Throwable {
         try (LocalBroker broker = new LocalBroker()) {
-            open(broker.properties());
+            assertEquals(List.of("[milk]"), Printed.by(() -> SharedCart.main(new String[] {broker.address()})));
+            listen(broker.properties());
             use(broker.properties());
             editYjsDocument(broker.properties());
         }
     }
 
-    private static void open(Properties kafkaProperties) throws Exception {
+    private static void listen(Properties kafkaProperties) throws Exception {
         BlockingQueue<String> log = new LinkedBlockingQueue<>();
-        // snippet: kafka-objects
-        try (KafkaObjects objects = KafkaObjects.builder("shop", kafkaProperties) // has bootstrap.servers
+        try (KafkaObjects objects = KafkaObjects.builder("shop", kafkaProperties)
                 .instance("till-1")
                 .open()) {
             ReplicatedSet<String> cart = objects.set("cart/4711");
             cart.onChange(change -> log.add("cart: " + change.change()));
-            cart.add("milk"); // returns at once; other instances have it a moment later
+            cart.add("milk");
             objects.counter("stock/tea").decrement();
         }
-        // end
         String heard = log.poll(1, TimeUnit.MINUTES);
         assertTrue(heard != null && heard.contains("milk"), heard);
     }

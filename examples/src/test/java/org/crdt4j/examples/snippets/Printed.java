@@ -2,6 +2,7 @@
 package org.crdt4j.examples.snippets;
 
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,5 +29,16 @@ final class Printed {
             System.setOut(console);
         }
         return bytes.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    /** Runs a program that waits for Enter, which it need not do here, and returns the printed lines. */
+    static List<String> withoutInput(Executable program) throws Throwable {
+        InputStream console = System.in;
+        System.setIn(InputStream.nullInputStream());
+        try {
+            return by(program);
+        } finally {
+            System.setIn(console);
+        }
     }
 }

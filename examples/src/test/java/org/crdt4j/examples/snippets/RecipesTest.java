@@ -45,7 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
-import org.crdt4j.document.OrElse;
+import org.crdt4j.examples.snippets.programs.Jobs.Job;
 import org.crdt4j.jdbc.SpaceFollower;
 import org.crdt4j.log.Compensation;
 import org.crdt4j.log.Reservation;
@@ -71,10 +71,6 @@ import org.sqlite.SQLiteDataSource;
 final class RecipesTest {
 
     private static final Authenticator<String> USERS = (token, handshake) -> Optional.of(token);
-
-    // snippet: recipe-job
-    record Job(@OrElse("") String note, long price, boolean done) {}
-    // end
 
     private static SpaceEndpoint withProtectedPrice(Spaces spaces) {
         Authenticator<String> users = USERS;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
+import static org.crdt4j.examples.snippets.programs.OwnTransport.answer;
+import static org.crdt4j.examples.snippets.programs.OwnTransport.exchange;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -8,11 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
@@ -22,25 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The code of docs/operate/transport.md. */
 class TransportsTest {
-
-    // snippet: exchange
-    /** What the server does with a message of a client: it returns the replies. */
-    static List<byte[]> answer(Replica replica, byte[] message) {
-        List<byte[]> replies = new ArrayList<>();
-        replica.receive(message).replies().forEachRemaining(replies::add);
-        return replies;
-    }
-
-    /** What the client does, at intervals: afterwards both have the same, except for refused changes. */
-    static void exchange(Replica replica, Function<byte[], List<byte[]>> send) {
-        Deque<byte[]> messages = new ArrayDeque<>(List.of(replica.digest()));
-        while (!messages.isEmpty()) {
-            for (byte[] reply : send.apply(messages.remove())) {
-                replica.receive(reply).replies().forEachRemaining(messages::add);
-            }
-        }
-    }
-    // end
 
     // snippet: broadcast
     /** Sends local changes to a topic, and takes those of others from it. */

@@ -87,12 +87,10 @@ final class TypesTest {
 
     @Test
     void forgetAfter() {
-        // snippet: forget-after
         Replica shop = Replica.builder("shop")
                 .forgetAfter(Duration.ofDays(30))
                 .onLateChange(late -> System.out.println("please check " + late.object()))
                 .open();
-        // end
         shop.map("prices").put("tea", 3);
         shop.compact();
         assertEquals(Set.of("prices"), shop.names());

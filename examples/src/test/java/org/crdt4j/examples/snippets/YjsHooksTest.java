@@ -2,12 +2,12 @@
 package org.crdt4j.examples.snippets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -18,7 +18,6 @@ import org.crdt4j.server.YServer;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
-import org.crdt4j.yjs.ProseMirrorJson;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,54 +27,27 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 final class YjsHooksTest {
 
-    /** Stands for a table of the application. */
-    private static final class Pages {
-        final Map<String, String> rows = new ConcurrentHashMap<>();
-        final BlockingQueue<String> saved = new LinkedBlockingQueue<>();
-
-        Optional<String> find(String name) {
-            return Optional.ofNullable(rows.get(name));
-        }
-
-        void save(String name, String json, Set<String> authors) {
-            rows.put(name, json);
-            saved.add(authors + " " + json);
-        }
-
-        void delete(String name) {
-            rows.remove(name);
-        }
+    @Test
+    void program_servesUntilItsInputEnds(@TempDir Path folder) throws Throwable {
+        String[] arguments = {folder.resolve("documents.db").toString(), "0"};
+        assertLinesMatch(
+                List.of("editors connect to ws://127.0.0.1:[1-9][0-9]*; press Enter to stop"),
+                Printed.withoutInput(() -> PageServer.main(arguments)));
     }
 
     @Test
     void pageOfATable_isEditedAndCopiedBack(@TempDir Path folder) throws Exception {
-        Pages pages = new Pages();
-        pages.rows.put("plans", "{\"type\":\"doc\",\"content\":[{\"type\":\"paragraph\"}]}");
-        int port = 0;
-        // snippet: yjs-hooks
+        Map<String, String> pages = new ConcurrentHashMap<>();
+        pages.put("plans", "{\"type\":\"doc\",\"content\":[{\"type\":\"paragraph\"}]}");
+        BlockingQueue<String> calls = new LinkedBlockingQueue<>();
         Store store = JdbcStore.file(folder.resolve("documents.db"));
-        Spaces spaces = Spaces.builder("editors").store(store).open();
-        YServer server = YServer.builder(spaces)
-                .port(port)
-                .firstContent((name, draft) ->
-                        pages.find(name).ifPresent(json -> ProseMirrorJson.write(draft.xml("default"), json)))
-                .onChanged(changed -> {
-                    if (changed.isDeleted()) {
-                        pages.delete(changed.name());
-                    } else {
-                        String json = ProseMirrorJson.read(changed.content().xml("default"));
-                        pages.save(changed.name(), json, changed.authors());
-                    }
-                })
-                .start();
-        // end
-        try (spaces;
-                server;
+        try (Spaces spaces = Spaces.builder("editors").store(store).open();
+                YServer server = PageServer.serve(spaces, 0, pages, line -> calls.add(line + " " + pages.get("plans")));
                 Page page = new Page(server.port(), "/plans")) {
             page.edit(document -> document.xml("default").insertElement(1, "horizontalRule"));
-            String saved = pages.saved.take();
-            while (!saved.startsWith("[anonymous]")) {
-                saved = pages.saved.take();
+            String saved = calls.take();
+            while (!saved.startsWith("[anonymous] changed plans")) {
+                saved = calls.take();
             }
             assertTrue(saved.endsWith("[{\"type\":\"paragraph\"},{\"type\":\"horizontalRule\"}]}"), saved);
         }

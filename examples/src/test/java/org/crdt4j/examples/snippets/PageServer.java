@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets;
+
+// snippet: yjs-hooks
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.crdt4j.jdbc.JdbcStore;
+import org.crdt4j.server.YServer;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.yjs.ProseMirrorJson;
+
+public class PageServer {
+    static YServer serve(Spaces spaces, int port, Map<String, String> pages, Consumer<String> log) {
+        return YServer.builder(spaces)
+                .port(port)
+                .firstContent((name, draft) -> {
+                    String json = pages.get(name);
+                    if (json != null) {
+                        ProseMirrorJson.write(draft.xml("default"), json);
+                    }
+                })
+                .onChanged(changed -> {
+                    if (changed.isDeleted()) {
+                        pages.remove(changed.name());
+                    } else {
+                        pages.put(changed.name(), ProseMirrorJson.read(changed.content().xml("default")));
+                        log.accept(changed.authors() + " changed " + changed.name());
+                    }
+                })
+                .start();
+    }
+
+    /** The arguments are the file of the database and the port. */
+    public static void main(String[] arguments) throws IOException {
+        Map<String, String> pages = new ConcurrentHashMap<>(); // stands for a table of yours
+        try (Spaces spaces = Spaces.builder("editors").store(JdbcStore.file(Path.of(arguments[0]))).open();
+                YServer server = serve(spaces, Integer.parseInt(arguments[1]), pages, System.out::println)) {
+            System.out.println("editors connect to ws://127.0.0.1:" + server.port() + "; press Enter to stop");
+            System.in.read();
+        }
+    }
+}
+// end

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets.programs;
+
+// snippet: backup
+import java.nio.file.Path;
+import org.crdt4j.net.storage.DurableStorage;
+import org.crdt4j.replica.Replica;
+
+public class Backup {
+    public static void main(String[] arguments) {
+        Path folder = Path.of(arguments[0]); // the argument is a directory
+        Path backup = folder.resolve("shop.backup");
+        try (Replica replica = open(folder.resolve("old-disk"))) {
+            replica.<String>set("orders").add("o-17");
+            replica.exportTo(backup); // the replica stays open
+        }
+
+        try (Replica replica = open(folder.resolve("new-disk"))) {
+            replica.importFrom(backup);
+            System.out.println(replica.set("orders").snapshot()); // prints [o-17]
+        }
+    }
+
+    static Replica open(Path directory) {
+        return Replica.builder("eu").storage(DurableStorage.open(directory)).open();
+    }
+}
+// end

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets.programs;
+
+// snippet: forget-after
+import java.time.Duration;
+import java.time.Instant;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedMap;
+
+public class ForgetRemovals {
+    public static void main(String[] arguments) {
+        try (Replica shop = Replica.builder("shop")
+                .forgetAfter(Duration.ofDays(30))
+                .onLateChange(late -> System.out.println("please check " + late.object()))
+                .open()) {
+            ReplicatedMap<String, Integer> prices = shop.map("prices");
+            prices.put("tea", 350);
+            prices.remove("tea"); // leaves a trace for 30 days
+            shop.compact(); // a node or a space calls this by itself
+
+            Instant lastWeek = Instant.now().minus(Duration.ofDays(7));
+            prices.put("tea", 300, lastWeek); // a write that arrives a week late
+            System.out.println(prices.snapshot()); // prints {}
+        }
+    }
+}
+// end
