@@ -33,9 +33,8 @@ final class KafkaTest {
 
     private static void listen(Properties kafkaProperties) throws Exception {
         BlockingQueue<String> log = new LinkedBlockingQueue<>();
-        try (KafkaObjects objects = KafkaObjects.builder("shop", kafkaProperties)
-                .instance("till-1")
-                .open()) {
+        try (KafkaObjects objects =
+                KafkaObjects.builder("shop", kafkaProperties).instance("till-1").open()) {
             ReplicatedSet<String> cart = objects.set("cart/4711");
             cart.onChange(change -> log.add("cart: " + change.change()));
             cart.add("milk");

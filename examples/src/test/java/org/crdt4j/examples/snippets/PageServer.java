@@ -26,7 +26,9 @@ public class PageServer {
                     if (changed.isDeleted()) {
                         pages.remove(changed.name());
                     } else {
-                        pages.put(changed.name(), ProseMirrorJson.read(changed.content().xml("default")));
+                        pages.put(
+                                changed.name(),
+                                ProseMirrorJson.read(changed.content().xml("default")));
                         log.accept(changed.authors() + " changed " + changed.name());
                     }
                 })
@@ -36,8 +38,11 @@ public class PageServer {
     /** The arguments are the file of the database and the port. */
     public static void main(String[] arguments) throws IOException {
         Map<String, String> pages = new ConcurrentHashMap<>(); // stands for a table of yours
-        try (Spaces spaces = Spaces.builder("editors").store(JdbcStore.file(Path.of(arguments[0]))).open();
-                YServer server = serve(spaces, Integer.parseInt(arguments[1]), pages, System.out::println)) {
+        Consumer<String> log = System.out::println;
+        try (Spaces spaces = Spaces.builder("editors")
+                        .store(JdbcStore.file(Path.of(arguments[0])))
+                        .open();
+                YServer server = serve(spaces, Integer.parseInt(arguments[1]), pages, log)) {
             System.out.println("editors connect to ws://127.0.0.1:" + server.port() + "; press Enter to stop");
             System.in.read();
         }

@@ -12,8 +12,10 @@ public class SharedCart {
         Properties kafka = new Properties();
         kafka.put("bootstrap.servers", arguments[0]);
 
-        try (KafkaObjects first = KafkaObjects.builder("shop", kafka).instance("till-1").open();
-                KafkaObjects second = KafkaObjects.builder("shop", kafka).instance("till-2").open()) {
+        try (KafkaObjects first =
+                        KafkaObjects.builder("shop", kafka).instance("till-1").open();
+                KafkaObjects second =
+                        KafkaObjects.builder("shop", kafka).instance("till-2").open()) {
             first.<String>set("cart/ann").add("milk"); // returns at once
 
             // Only this example waits: every instance gets the change by itself a moment later.

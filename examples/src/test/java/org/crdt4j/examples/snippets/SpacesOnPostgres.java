@@ -12,7 +12,9 @@ public class SpacesOnPostgres {
     public static void main(String[] arguments) {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(arguments[0]);
-            try (Spaces spaces = Spaces.builder("shop-1").store(JdbcStore.of(pool).createSchema()).open()) {
+            try (Spaces spaces = Spaces.builder("shop-1")
+                    .store(JdbcStore.of(pool).createSchema())
+                    .open()) {
                 Space ann = spaces.space("user/ann");
                 ann.confirm(() -> ann.counter("visits").increment()).join(); // waits for the commit
                 System.out.println(ann.counter("visits").value()); // prints 1, and 2 in the next run

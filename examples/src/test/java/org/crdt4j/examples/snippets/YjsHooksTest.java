@@ -42,7 +42,8 @@ final class YjsHooksTest {
         BlockingQueue<String> calls = new LinkedBlockingQueue<>();
         Store store = JdbcStore.file(folder.resolve("documents.db"));
         try (Spaces spaces = Spaces.builder("editors").store(store).open();
-                YServer server = PageServer.serve(spaces, 0, pages, line -> calls.add(line + " " + pages.get("plans")));
+                YServer server =
+                        PageServer.serve(spaces, 0, pages, line -> calls.add(line + " " + pages.get("plans")));
                 Page page = new Page(server.port(), "/plans")) {
             page.edit(document -> document.xml("default").insertElement(1, "horizontalRule"));
             String saved = calls.take();

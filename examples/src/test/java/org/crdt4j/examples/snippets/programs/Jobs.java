@@ -17,13 +17,15 @@ public class Jobs {
 
     static SpaceEndpoint endpoint(Spaces spaces) {
         Authenticator<String> users = (token, handshake) -> Optional.of(token); // believes every token
-        return SpaceEndpoint.builder(spaces, users, (user, space) -> Access.WRITE).build();
+        return SpaceEndpoint.builder(spaces, users, (user, space) -> Access.WRITE)
+                .build();
     }
 
     public static void main(String[] arguments) {
         try (TestServer server = TestServer.builder().endpoint(Jobs::endpoint).start()) {
             Space office = server.space("job/1");
-            office.confirm(() -> office.document("job").write(new Job("", 100, false))).join();
+            office.confirm(() -> office.document("job").write(new Job("", 100, false)))
+                    .join();
 
             TestClient ann = server.client("ann");
             ann.sync("job/1").document("job").update(Job.class, it -> new Job("Roof is fine", it.price(), true));

@@ -12,9 +12,12 @@ import org.crdt4j.spaces.Spaces;
 
 public class Meters {
     static void publish(Spaces spaces, MeterRegistry registry) {
-        Gauge.builder("crdt4j.spaces.storing", spaces, it -> it.stats().isStoring() ? 1 : 0).register(registry);
+        Gauge.builder("crdt4j.spaces.storing", spaces, it -> it.stats().isStoring() ? 1 : 0)
+                .register(registry);
         Gauge.builder("crdt4j.spaces.behind", spaces, it -> it.stats().behind()).register(registry);
-        FunctionCounter.builder("crdt4j.spaces.losses", spaces, it -> (double) it.stats().losses()).register(registry);
+        FunctionCounter.builder("crdt4j.spaces.losses", spaces, it ->
+                        (double) it.stats().losses())
+                .register(registry);
     }
 
     public static void main(String[] arguments) {
