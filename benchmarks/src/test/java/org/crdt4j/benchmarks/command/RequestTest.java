@@ -63,6 +63,7 @@ class RequestTest {
     void wrongUsage_isSaidInOneLine() {
         assertEquals("unknown option --fast; see crdt bench --help", complaint("--fast"));
         assertEquals("--only needs a value", complaint("--only"));
+        assertEquals("--warmup needs a whole number from 1 to 99", complaint("--warmup", "0"));
         assertEquals("--out was given twice", complaint("--out", "a", "--out", "b"));
         assertTrue(complaint("--quick", "--smoke").startsWith("--smoke cannot be combined"));
         assertTrue(complaint("--curves", "--worst").startsWith("--worst cannot be combined"));
