@@ -63,6 +63,7 @@ final class Driver {
     private final AtomicBoolean failed = new AtomicBoolean();
     private final CountDownLatch closing = new CountDownLatch(1);
     private volatile boolean leaving;
+    private volatile byte @Nullable [] lastAnnouncement;
     private boolean stopped;
     private long timerDueAt = Long.MAX_VALUE;
 
@@ -97,6 +98,21 @@ final class Driver {
             spawn(this::tickReplica);
         }
         return bound;
+    }
+
+    /** Returns the message that introduces the replica to a new peer, if there is one. */
+    Optional<byte[]> announcement() {
+        Optional<byte[]> present = participant().capabilities();
+        byte[] last = lastAnnouncement; // read second: it is set before the identity changes
+        return last == null ? present : Optional.of(last);
+    }
+
+    /**
+     * Introduces the replica under its present identity from now on. After a handover the replica has a new identity, for which no farewell
+     * is sent, so a peer that learnt of it would wait for its reports and not compact.
+     */
+    void keepAnnouncement() {
+        lastAnnouncement = announcement().orElse(null);
     }
 
     /**

@@ -208,10 +208,15 @@ public final class GossipNode implements AutoCloseable {
      * that starts, and the replica continues under a new one; see {@link org.crdt4j.replica.Succession}.
      */
     public void leave() {
-        if (!closed.get() && participant instanceof Participant.Real real) {
-            Successions.handOver(real.replica(), peers());
-        }
+        handOver();
         close(true);
+    }
+
+    /** The first step of {@link #leave}. The node can still get new peers after it. */
+    void handOver() {
+        if (!closed.get() && participant instanceof Participant.Real real) {
+            Successions.handOver(real.replica(), peers(), driver);
+        }
     }
 
     /**

@@ -120,7 +120,7 @@ final class LinkWriter {
         var status = new StatusFormat.Announced(
                 driver.readiness().stage(), driver.participant().isEphemeral());
         own.put(LinkCapability.STATUS, status.toBytes());
-        driver.participant().capabilities().ifPresent(message -> own.put(LinkCapability.REPLICA, message));
+        driver.announcement().ifPresent(message -> own.put(LinkCapability.REPLICA, message));
         frames.add(OlderNodes.toPeer(new LinkMessage.Capabilities(own), Objects.requireNonNull(link.peer)));
     }
 

@@ -41,8 +41,9 @@ final class Successions implements NodeListener {
     }
 
     /** Hands the identity of a replica that leaves over to one of its peers, if there is any. */
-    static void handOver(Replica replica, List<PeerStatus> peers) {
+    static void handOver(Replica replica, List<PeerStatus> peers, Driver driver) {
         if (!peers.isEmpty()) {
+            driver.keepAnnouncement();
             replica.succession().handOver(peers.get(0).id());
         }
     }

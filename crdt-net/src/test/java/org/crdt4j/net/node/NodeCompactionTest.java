@@ -118,6 +118,9 @@ final class NodeCompactionTest {
         GossipNode us = start("us");
         GossipNode reader = start("reader");
         GossipNode writer = start("writer");
+        for (GossipNode node : nodes) {
+            assertTrue(node.awaitPeers(3, LIMIT)); // a farewell goes only to the peers that are linked
+        }
         writer.replica().counter("visits").increment();
         long begin = millis.get();
         reader.leave();
@@ -127,6 +130,23 @@ final class NodeCompactionTest {
 
         await(Duration.ofSeconds(5), () -> isCompacted(eu) && isCompacted(us));
         assertTrue(millis.get() - begin < Duration.ofDays(7).toMillis());
+    }
+
+    @Test
+    void memberThatGetsAPeerWhileItLeaves_holdsNothingUp() throws InterruptedException {
+        GossipNode eu = start("eu");
+        GossipNode writer = start("writer");
+        writer.replica().counter("visits").increment();
+        assertTrue(eu.replica().await(writer.replica().version(), LIMIT));
+        assertTrue(writer.awaitPeers(1, LIMIT));
+        writer.handOver();
+        GossipNode us = start("us");
+        assertTrue(writer.awaitPeers(2, LIMIT) && us.awaitPeers(2, LIMIT));
+        writer.leave();
+        churn(eu);
+        assertTrue(us.replica().await(eu.replica().version(), LIMIT));
+
+        await(Duration.ofSeconds(5), () -> isCompacted(eu) && isCompacted(us));
     }
 
     @Test
