@@ -44,11 +44,11 @@ final class KafkaTest {
         assertTrue(heard != null && heard.contains("milk"), heard);
     }
 
-    private static void use(Properties kafkaProperties) throws Exception {
+    private static void use(Properties kafka) throws Exception {
         // snippet: kafka-together
-        KafkaObjects objects = KafkaObjects.builder("orders", kafkaProperties)
+        KafkaObjects objects = KafkaObjects.builder("orders", kafka)
                 .instance("till-1")
-                .together(name -> name.substring(0, name.indexOf('/'))) // "17/items" goes by "17"
+                .together(name -> name.substring(0, name.indexOf('/'))) // "17" for "17/items" and "17/total"
                 .open();
         objects.update("17/items", tx -> {
             tx.<String>set("17/items").add("tea");
