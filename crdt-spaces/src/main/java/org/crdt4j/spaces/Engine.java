@@ -203,10 +203,20 @@ final class Engine {
 
         @Override
         public CompletableFuture<Boolean> deletedByAnother(
-                String space, int generation, Replica closing, VersionVector stored) {
+                String space, int generation, Replica copy, VersionVector stored) {
             return client == null
                     ? CompletableFuture.completedFuture(false)
-                    : client.otherPrograms().deleted(space, generation, closing, stored);
+                    : client.otherPrograms().deleted(space, generation, copy, stored);
+        }
+
+        @Override
+        public boolean wasRevoked(String space, int generation) {
+            return client != null && client.otherPrograms().wasRevoked(space, generation);
+        }
+
+        @Override
+        public void afterDeletion(Runnable step) {
+            Objects.requireNonNull(client).inQueue(step);
         }
 
         @Override

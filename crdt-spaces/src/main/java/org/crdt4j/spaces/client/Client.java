@@ -158,6 +158,11 @@ public final class Client {
         return storeFailure == null ? connection.offline() : storeFailure;
     }
 
+    /** Runs a step in the client's queue, also if the client is closed by then. */
+    public void inQueue(Runnable step) {
+        post(step, step);
+    }
+
     void post(Runnable step) {
         post(step, () -> {});
     }

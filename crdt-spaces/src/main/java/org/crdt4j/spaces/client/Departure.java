@@ -11,6 +11,7 @@ import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.loaded.DeviceLog;
+import org.crdt4j.spaces.loaded.LastChanges;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.store.Store;
@@ -21,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * Deletes one space from the device, and sets its unsent changes aside. Both are one commit, which fails if the log has grown since the changes
  * were taken from it. So whenever the program ends, each change that the device has stored is either in the space or set aside.
  *
- * <p>The application may change the loaded copy until that is closed. The store refuses these changes, so they become a second piece of work.
+ * <p>The application may change the loaded copy until that is closed. The store refuses these changes, so they become further pieces of work.
  * The client's queue owns this, except where a method says otherwise.
  */
-final class Departure {
+final class Departure implements LastChanges.Keeper {
 
     /**
      * What was taken from the loaded copy.
@@ -43,6 +44,9 @@ final class Departure {
 
     /* The thread that closes the copy reads this. */
     private volatile @Nullable Taken taken;
+
+    /* the number of the last change of the copy when the changes were taken */
+    private long lastChange;
 
     private Shelf.@Nullable Edit stored;
 
@@ -71,12 +75,19 @@ final class Departure {
     }
 
     private boolean tryToDelete(LoadedSpace loaded) {
-        Taken now = ReplicaLog.of(loaded.replica()).atomically(() -> take(loaded));
+        Taken now = ReplicaLog.of(loaded.replica()).atomically(() -> {
+            Taken found = take(loaded);
+            lastChange = loaded.lastChanges().lastNumber();
+            return found;
+        });
         taken = now;
         if (now.head.generation() != loaded.generation().number()) {
             return true;
         }
         stored = client.shelf.replaceSpace(track, now.head, now.version, reason, now.changes);
+        if (stored != null && reason.kind() == SyncReason.Kind.NO_ACCESS) {
+            loaded.lastChanges().keptUpTo(lastChange);
+        }
         return stored != null;
     }
 
@@ -121,20 +132,22 @@ final class Departure {
         }
     }
 
-    /**
-     * Takes the loaded copy when it is closed, and sets aside what the application has changed until then. Thread-safe.
-     *
-     * @return whether the changes are stored as work that awaits access
-     */
-    CompletableFuture<Boolean> closing(Replica replica) {
+    /** Sets aside what the application has changed since the changes were taken. Thread-safe. */
+    @Override
+    public CompletableFuture<Boolean> keep(Replica copy, VersionVector passedOn) {
         Taken last = taken;
         if (last == null) {
             return CompletableFuture.completedFuture(false);
         }
-        try {
-            Late late = Late.of(replica, last.version, last.sources);
-            return store(client, track.space, () -> late.keep(client, track.space, reason, generation));
-        } finally {
+        Late late = Late.of(copy, last.version.join(passedOn), last.sources);
+        return store(client, track.space, () -> late.keep(client, track.space, reason, generation));
+    }
+
+    /** Corrects the count of the unsent changes. Thread-safe. */
+    @Override
+    public void closed() {
+        Taken last = taken;
+        if (last != null) {
             client.post(() -> end(last));
         }
     }
@@ -160,8 +173,8 @@ final class Departure {
      * @return whether the changes are stored as work that awaits access
      */
     static CompletableFuture<Boolean> deletedByAnother(
-            Client client, String space, int generationOnDevice, Replica closing, VersionVector stored) {
-        Late late = Late.of(closing, stored, noSources(client, space));
+            Client client, String space, int generationOnDevice, Replica copy, VersionVector stored) {
+        Late late = Late.of(copy, stored, noSources(client, space));
         return store(client, space, () -> {
             OptionalInt revoked = client.shelf.revokedAt(space, generationOnDevice);
             SyncReason reason = revoked.isPresent() ? Reasons.NO_ACCESS : Reasons.DROPPED_BY_ANOTHER;
@@ -187,14 +200,14 @@ final class Departure {
         return result;
     }
 
-    /** The changes of a closed copy that are neither in the store nor set aside; perhaps none. */
+    /** The changes of a copy that are neither in the store nor set aside; perhaps none. */
     private record Late(String key, OwnChanges changes) {
 
-        static Late of(Replica closing, VersionVector kept, OwnChanges.Sources sources) {
-            long lastEvent = closing.version().get(closing.id());
+        static Late of(Replica copy, VersionVector kept, OwnChanges.Sources sources) {
+            long lastEvent = copy.version().get(copy.id());
             return new Late(
-                    "late " + closing.id() + " " + lastEvent,
-                    lastEvent <= kept.get(closing.id()) ? OwnChanges.NONE : OwnChanges.since(closing, kept, sources));
+                    "late " + copy.id() + " " + lastEvent,
+                    lastEvent <= kept.get(copy.id()) ? OwnChanges.NONE : OwnChanges.since(copy, kept, sources));
         }
 
         /** Sets them aside, and returns whether they await access. */

@@ -51,8 +51,13 @@ public final class OtherPrograms {
      * Sets aside what a replica has beyond the stored version, since another program has deleted a generation of its space from the device. The
      * future tells whether that is stored as work that awaits access.
      */
-    public CompletableFuture<Boolean> deleted(String space, int generation, Replica closing, VersionVector stored) {
-        return Departure.deletedByAnother(client, space, generation, closing, stored);
+    public CompletableFuture<Boolean> deleted(String space, int generation, Replica copy, VersionVector stored) {
+        return Departure.deletedByAnother(client, space, generation, copy, stored);
+    }
+
+    /** Returns whether a generation of a space has left the device because it was revoked. It reads the store on the calling thread. */
+    public boolean wasRevoked(String space, int generation) {
+        return client.shelf.revokedAt(space, generation).isPresent();
     }
 
     /** Looks soon at the spaces that are not loaded. */

@@ -10,11 +10,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.loaded.LastChanges;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.store.Store;
@@ -116,7 +115,7 @@ final class Tracks {
             stored = VersionVector.empty();
         }
         Departure departure = new Departure(client, track, reason, stored);
-        ReplicaObjects copy = remove(track, cause, reason, departure::delete, departure::closing);
+        ReplicaObjects copy = remove(track, cause, reason, departure::delete, departure);
         departure.show();
         return copy;
     }
@@ -126,7 +125,7 @@ final class Tracks {
         client.shelf.discardHeldBack(track.space); // first, so that a crash cannot leave them to be sent
         Consumer<LoadedSpace> deletion = loaded -> client.spaces.deviceStore().delete(track.space);
         return remove(
-                track, SpaceHost.Cause.ASKED, Reasons.LEFT, deletion, late -> CompletableFuture.completedFuture(false));
+                track, SpaceHost.Cause.ASKED, Reasons.LEFT, deletion, (copy, passedOn) -> CompletableFuture.completedFuture(false));
     }
 
     private ReplicaObjects remove(
@@ -134,7 +133,7 @@ final class Tracks {
             SpaceHost.Cause cause,
             SyncReason reason,
             Consumer<LoadedSpace> deletion,
-            Function<Replica, CompletableFuture<Boolean>> closing) {
+            LastChanges.Keeper keeper) {
         long edits = track.edits.get();
         int drops = track.drops.get();
         ReplicaObjects copy = client.spaces.drop(
@@ -143,7 +142,7 @@ final class Tracks {
                 deletion,
                 () -> track.drops.compareAndSet(drops, drops + 1),
                 version -> cause == SpaceHost.Cause.RESTORED || hasUnconfirmed(track, version),
-                closing);
+                keeper);
         track.sentEdits = edits;
         restart(track, Cursor.NONE, reason);
         return copy;

@@ -16,6 +16,7 @@ import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.loaded.DeviceLog;
+import org.crdt4j.spaces.loaded.LastChanges;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
@@ -181,8 +182,7 @@ public final class SpaceHost implements Archive.Host {
      * @param deletion makes the store delete the loaded space
      * @param deleted runs once the store has deleted it, before the application can notice; on any thread, and perhaps repeatedly
      * @param hasLoss tells from the last version whether the application has to hear of lost changes
-     * @param closing gets the replica when it can no longer be changed, and tells whether its changes are stored as work that awaits access;
-     *     on any thread
+     * @param keeper gets the changes that the application makes meanwhile
      */
     public ReplicaObjects drop(
             String space,
@@ -190,14 +190,14 @@ public final class SpaceHost implements Archive.Host {
             Consumer<LoadedSpace> deletion,
             Runnable deleted,
             Predicate<VersionVector> hasLoss,
-            Function<Replica, CompletableFuture<Boolean>> closing) {
+            LastChanges.Keeper keeper) {
         Reason reason = switch (cause) {
             case ASKED, DELETED -> Reason.DELETED;
             case REVOKED -> Reason.REVOKED;
             case RESTORED -> Reason.FENCED;
         };
         Replica copy = spaces.use(space, loaded -> {
-            loaded.setDropping(new LoadedSpace.Dropping(reason, cause != Cause.ASKED, false, deleted, closing));
+            loaded.setDropping(new LoadedSpace.Dropping(reason, cause != Cause.ASKED, false, deleted, keeper));
             try {
                 deletion.accept(loaded);
             } catch (RuntimeException failure) {
@@ -206,7 +206,7 @@ public final class SpaceHost implements Archive.Host {
             }
             loaded.end(Reason.DELETED);
             loaded.setDropping(new LoadedSpace.Dropping(
-                    reason, cause != Cause.ASKED, hasLoss.test(loaded.replica().version()), deleted, closing));
+                    reason, cause != Cause.ASKED, hasLoss.test(loaded.replica().version()), deleted, keeper));
             return loaded.replica();
         });
         spaces.reader.request(space);

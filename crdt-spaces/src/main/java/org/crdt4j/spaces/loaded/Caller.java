@@ -100,8 +100,7 @@ public final class Caller {
                 outer.used.addAll(mine.used);
             }
         }
-        /* A listener keeps its space from being closed, so it would wait for itself. */
-        Function<LoadedSpace, CompletableFuture<Void>> confirmation = mayBeAside && INNERMOST.get() == null
+        Function<LoadedSpace, CompletableFuture<Void>> confirmation = mayBeAside
                 ? LoadedSpace::confirmationInLogOrAside
                 : LoadedSpace::confirmation;
         return mine.used.size() == 1

@@ -55,14 +55,14 @@ public final class LoadedSpace extends Cached {
      * @param isReported whether the application hears of a loss
      * @param hasLoss whether changes that the device has stored are lost
      * @param deleted runs before the application can see the space empty; may be repeated
-     * @param closing gets the replica when it can no longer be changed, and tells whether its changes are stored as work that awaits access
+     * @param keeper gets the changes that the application makes meanwhile
      */
     public record Dropping(
             Reason reason,
             boolean isReported,
             boolean hasLoss,
             Runnable deleted,
-            Function<Replica, CompletableFuture<Boolean>> closing) {}
+            LastChanges.Keeper keeper) {}
 
     /**
      * The result of a query of the replica.
@@ -96,8 +96,8 @@ public final class LoadedSpace extends Cached {
     private final String name;
     private final Replica replica;
 
-    /* Whether a client has stored the last changes after all, although the space has left its device. Null at a server. */
-    private final @Nullable CompletableFuture<Boolean> areLastChangesKept;
+    /* null at a server */
+    private final @Nullable LastChanges lastChanges;
 
     /* The monitor may be taken under the lock of the replica. No other lock is taken under it. */
     @GuardedBy("this")
@@ -160,10 +160,10 @@ public final class LoadedSpace extends Cached {
         this.losses = losses;
         this.wiring = wiring;
         this.changed = changed;
-        areLastChangesKept = settings.isClient() ? new CompletableFuture<>() : null;
         replica = wiring.replica(name).open();
         replica.listenerCalls().forPeersBy(calls);
         unconfirmed = new Unconfirmed(replica, () -> changed.accept(this), this::edited, callbacks);
+        lastChanges = settings.isClient() ? new LastChanges(name, replica, unconfirmed, diagnostics) : null;
         if (settings.isClient()) {
             unconfirmed.foldAbove(DeviceLog.UNSENT_BYTES);
         }
@@ -672,7 +672,7 @@ public final class LoadedSpace extends Cached {
 
     public boolean isDeleted() {
         LostChangesException loss = lost;
-        return loss != null && loss.reason() == Reason.DELETED;
+        return loss != null && (loss.reason() == Reason.DELETED || loss.reason() == Reason.REVOKED);
     }
 
     public HeldLease lease() {
@@ -705,36 +705,38 @@ public final class LoadedSpace extends Cached {
         if (drop != null && reason == Reason.DELETED) {
             drop.deleted.run(); // a reader or the writer may notice it before the client's call of the store returns
         }
+        Reason cause = drop == null ? causeOf(reason) : drop.reason;
         LostChangesException first;
         synchronized (this) {
-            first = lost == null ? wiring.loss(name, drop == null ? reason : drop.reason, replica) : lost;
+            first = lost == null ? wiring.loss(name, cause, replica) : lost;
             lost = first;
             if (!isClosed) {
                 losses.ended(this);
             }
         }
         unconfirmed.fail(first);
-        if (reason == Reason.CLOSED && areLastChangesKept != null) {
-            callbacks.execute(() -> areLastChangesKept.complete(false));
-        }
         return first;
     }
 
-    /* The application of a client may have changed this copy while the space was being deleted from the device. */
-    private CompletableFuture<Boolean> passOnLastChanges() {
+    /* Another program that deletes a space from the device notes in the store whether it was revoked. */
+    private Reason causeOf(Reason reason) {
+        boolean isRevoked = reason == Reason.DELETED && lost == null && wiring.wasRevoked(name, generation.number());
+        return isRevoked ? Reason.REVOKED : reason;
+    }
+
+    /** Returns what becomes of the changes that this copy of a client gets while its space leaves the device. */
+    public LastChanges lastChanges() {
+        return Objects.requireNonNull(lastChanges);
+    }
+
+    private LastChanges.Keeper keeper() {
         Dropping drop = dropping;
-        try {
-            if (drop != null) {
-                return drop.closing.apply(replica);
-            } else if (isDeleted()) {
-                return unconfirmed.isEmpty()
-                        ? CompletableFuture.completedFuture(true)
-                        : wiring.deletedByAnother(name, generation.number(), replica, storedVersion());
-            }
-        } catch (RuntimeException failure) { // onLost gets them all the same
-            diagnostics.failed("the last changes of space '" + name + "' cannot be set aside", failure);
+        if (drop != null) {
+            return drop.keeper;
         }
-        return CompletableFuture.completedFuture(false);
+        return (copy, passedOn) -> isDeleted() && !unconfirmed.isEmpty()
+                ? wiring.deletedByAnother(name, generation.number(), copy, storedVersion().join(passedOn))
+                : CompletableFuture.completedFuture(isDeleted());
     }
 
     /** Returns the version of the replica without the events of its own that the store has not confirmed. */
@@ -784,22 +786,19 @@ public final class LoadedSpace extends Cached {
         return unconfirmed.confirmation();
     }
 
-    /**
-     * Like {@link #confirmation}, but it also succeeds if a client stores the changes as revoked work, which it sends when the access returns.
-     * That is decided when this copy is closed, so a thread that is using the copy must not wait for the result.
-     */
+    /** Like {@link #confirmation}, but it also succeeds if a client stores the changes as revoked work, which it sends when the access returns. */
     CompletableFuture<Void> confirmationInLogOrAside() {
+        long number = unconfirmed.lastNumber();
         CompletableFuture<Void> inLog = confirmation();
-        if (areLastChangesKept == null || (inLog.isDone() && !inLog.isCompletedExceptionally())) {
+        if (lastChanges == null || (inLog.isDone() && !inLog.isCompletedExceptionally())) {
             return inLog;
         }
         CompletableFuture<Void> result = new CompletableFuture<>();
         var unused = inLog.whenComplete((done, failure) -> {
             if (failure == null) {
                 result.complete(null);
-            } else if (failure instanceof LostChangesException loss && mayBeRevoked(loss)) {
-                var unusedToo = areLastChangesKept.thenApply(
-                        areKept -> areKept ? result.complete(null) : result.completeExceptionally(loss));
+            } else if (failure instanceof LostChangesException loss && isDeleted()) {
+                wiring.afterDeletion(() -> completeIfKept(result, number, loss));
             } else {
                 result.completeExceptionally(failure);
             }
@@ -808,22 +807,17 @@ public final class LoadedSpace extends Cached {
         return result;
     }
 
-    /* This copy does not know why another program has deleted the space. */
-    private boolean mayBeRevoked(LostChangesException loss) {
-        return loss.reason() == Reason.REVOKED || (loss.reason() == Reason.DELETED && dropping == null);
+    private void completeIfKept(CompletableFuture<Void> result, long number, LostChangesException loss) {
+        var unused = lastChanges()
+                .keep(number, keeper())
+                .thenApplyAsync(isKept -> isKept ? result.complete(null) : result.completeExceptionally(loss), callbacks);
     }
 
     @Override
     protected void close() {
         unconfirmed.detach();
-        if (areLastChangesKept != null) {
-            var unused = passOnLastChanges().thenAccept(areKept -> {
-                if (lost == null) { // nobody waits yet
-                    areLastChangesKept.complete(areKept);
-                } else {
-                    callbacks.execute(() -> areLastChangesKept.complete(areKept));
-                }
-            });
+        if (lastChanges != null) {
+            lastChanges.close(keeper());
         }
         replica.close();
         reportLoss();

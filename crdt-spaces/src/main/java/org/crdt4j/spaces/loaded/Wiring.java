@@ -22,7 +22,7 @@ public interface Wiring {
     /** Returns the marks that are to be stored in the same commit as the changes of a space. */
     Map<String, byte[]> marks(String space, int generation);
 
-    /** Reports that a space was loaded, before any other thread can use it. Unlike the other methods, this one may use the store. */
+    /** Reports that a space was loaded, before any other thread can use it. This method may use the store. */
     void loaded(LoadedSpace space);
 
     /** Reports that this process has changed a space. It is called under the lock of the replica. */
@@ -35,7 +35,13 @@ public interface Wiring {
      * Reports that another program has deleted a generation of a space from the store of a client, while the replica had changes beyond a stored
      * version. The future tells whether they are stored as work that awaits access.
      */
-    CompletableFuture<Boolean> deletedByAnother(String space, int generation, Replica closing, VersionVector stored);
+    CompletableFuture<Boolean> deletedByAnother(String space, int generation, Replica copy, VersionVector stored);
+
+    /** Returns whether a generation of a space has left the device of a client because it was revoked. This method may use the store. */
+    boolean wasRevoked(String space, int generation);
+
+    /** Runs a step later, when the client has finished the deletion of a space that it may be making now. */
+    void afterDeletion(Runnable step);
 
     /** Reports that the log of a space is long enough for a snapshot. */
     void snapshotIsDue(String space);

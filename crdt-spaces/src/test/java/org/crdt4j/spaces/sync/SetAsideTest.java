@@ -29,6 +29,7 @@ import org.crdt4j.faults.Line;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesBuilder;
@@ -403,6 +404,60 @@ final class SetAsideTest {
 
         grant(Access.WRITE);
         until(() -> !job.sync().status().hasUnsent());
+        assertEquals(7, server.space("job").counter("hours").value());
+    }
+
+    /* The listener keeps its copy of the space open, and waits for its change while the space leaves the device. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aListenerCanWaitForAChangeThatIsSetAside(boolean isOfAnotherProgram) {
+        bobWorksOffline();
+        Cable noNetwork = new Cable(server.endpoint());
+        noNetwork.cut();
+        Device writer = isOfAnotherProgram ? devices.device(() -> "bob", noNetwork, bob.store()) : bob;
+        Space job = writer.space("job");
+        stored(job, () -> add(job, "ladder"));
+        Line.Held deletion = bob.line().holdBefore("delete");
+        devices.access.put("bob job", Access.NONE);
+        bob.goOnline();
+        deletion.awaitArrival();
+        CompletableFuture<Void> made = new CompletableFuture<>();
+        CompletableFuture<Void> confirmed = new CompletableFuture<>();
+        job.counter("visits").onChange(change -> {
+            if (!made.isDone()) {
+                CompletableFuture<Void> onDevice =
+                        job.confirm(() -> job.counter("hours").increment(4));
+                made.complete(null);
+                done(onDevice.handle((none, failure) ->
+                        failure == null ? confirmed.complete(null) : confirmed.completeExceptionally(failure)));
+            }
+        });
+        Line.Held commit = writer.line().holdCommitOfChanges();
+        CompletableFuture<Void> visit = new CompletableFuture<>();
+        new Thread(() -> {
+                    job.counter("visits").increment();
+                    visit.complete(null);
+                })
+                .start();
+        done(made);
+        commit.awaitArrival();
+        deletion.resume();
+        bob.await("job", State.DENIED);
+        commit.resume();
+
+        done(confirmed);
+        assertEquals(
+                7,
+                job.sync().setAside().stream()
+                        .mapToLong(work -> work.read().counter("hours").value())
+                        .sum());
+        done(visit);
+        until(() -> !writer.losses().isEmpty());
+        assertEquals(LostChangesException.Reason.REVOKED, writer.losses().get(0).reason());
+
+        grant(Access.WRITE);
+        until(() -> kindsOfWork().isEmpty() && server.space("job").counter("visits").value() == 1);
+        assertEquals(7, bob.synced("job").counter("hours").value());
         assertEquals(7, server.space("job").counter("hours").value());
     }
 
