@@ -27,6 +27,8 @@ import org.crdt4j.replica.past.Restoring;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upload.PushJoin;
+import org.crdt4j.replica.upload.Uploads;
 import org.jspecify.annotations.Nullable;
 
 /** What crdt-spaces needs to give each object of a replica its initial content once. The replica must have no storage. Thread-safe. */
@@ -146,14 +148,44 @@ public final class InitialContent {
     /** Applies an event unless its object has been initialised or written meanwhile, and returns whether it did. */
     public boolean add(Event event) {
         return log.atomically(() -> {
-            if (objectsOf(state.version()).contains(objectOf(event.identity))
-                    || (isContent(event.identity)
-                            && exists(decode(event.message).row().name()))) {
+            boolean isWritten = isContent(event.identity)
+                    && log.objectsIn(List.of(event.message)).stream().anyMatch(this::exists);
+            return !isWritten && complete(event);
+        });
+    }
+
+    /** Applies an event that another process may have stored, unless its object has been initialised. Returns whether it did. */
+    public boolean complete(Event event) {
+        return log.atomically(() -> {
+            if (objectsOf(state.version()).contains(objectOf(event.identity))) {
                 return false;
             }
             log.replay(List.of(event.message));
             return true;
         });
+    }
+
+    /**
+     * Returns the initial content in an upload that is new here, with one event for each identity. Content that the upload also withdraws is
+     * left out. Changes nothing.
+     *
+     * @throws org.crdt4j.error.CrdtException if the upload cannot be applied
+     */
+    public List<Event> contentIn(byte[] upload, Predicate<ReplicaId> mayWrite) {
+        Map<ReplicaId, List<Message.AnyPush>> pushes = new TreeMap<>();
+        for (byte[] message : log.check(upload, mayWrite)) {
+            for (Message.AnyPush push : PushJoin.pushesIn(state.codec().decode(MessageFormat.INSTANCE, message))) {
+                pushes.computeIfAbsent(push.origin(), origin -> new ArrayList<>())
+                        .add(push);
+            }
+        }
+        List<Event> content = new ArrayList<>();
+        pushes.forEach((origin, own) -> {
+            if (isContent(origin) && !pushes.containsKey(InitialIds.withdrawalOf(origin))) {
+                content.add(new Event(origin, Uploads.message(own, state.codec())));
+            }
+        });
+        return content;
     }
 
     /** Returns the identities of the content here that a server with some version lacks or has withdrawn. */

@@ -426,10 +426,10 @@ public final class ReplicaLog {
         return lock.reading(() -> ValueSizes.freedBy(checked(upload, mayWrite), state, unreadable));
     }
 
-    /** Throws like {@link #receiveWhole}, but changes nothing. Returns the last event of each origin that is new in an upload. */
+    /** Throws like {@link #receiveWhole}, but changes nothing. Returns the messages with what is new in an upload. */
     @InternalApi
-    public VersionVector check(byte[] upload, Predicate<ReplicaId> mayWrite) {
-        return lastEventsIn(lock.reading(() -> checked(List.of(upload), mayWrite)));
+    public List<byte[]> check(byte[] upload, Predicate<ReplicaId> mayWrite) {
+        return lock.reading(() -> checked(List.of(upload), mayWrite));
     }
 
     /** Returns the events of an upload that have a type or a class which is not known here. */

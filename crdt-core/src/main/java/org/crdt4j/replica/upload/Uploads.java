@@ -185,7 +185,7 @@ public final class Uploads {
     }
 
     /** Encodes pushes as one message. It is not compressed, so that its size limits what it costs to decode. */
-    static byte[] message(List<Message.AnyPush> pushes, Codec codec) {
+    public static byte[] message(List<Message.AnyPush> pushes, Codec codec) {
         Message message = pushes.size() == 1 ? pushes.get(0) : new Message.Events(List.copyOf(pushes));
         return codec.plain().encode(MessageFormat.INSTANCE, message);
     }

@@ -16,65 +16,65 @@ import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The marks of a space that say which initial content each object gets. The first claim wins. It has the event, unless a server has made it
- * for the upload of a client. A device also finds there the content that its user began with. Thread-safe.
+ * The marks of a space that say which initial content each object gets. Thread-safe.
+ *
+ * <p>The first claim wins for good, since its process may store the content however late. The claim has the event, so any process can store
+ * it if the first one fails to; the same event is applied once. A device also finds there the content that its user began with.
  */
 public record Claims(Store store, String space) {
 
     private static final String PREFIX = "initial/";
+
+    /* No mark has this name, so a write that expects none only depends on the generation. */
+    private static final String ABSENT = "initial";
     private static final int FORMAT = 1;
     private static final int MAX_ATTEMPTS = 10;
 
-    /* After this time, content that has not reached the log counts as given up, unless the next claimant can store it too. */
-    private static final long LIFE_MILLIS = 60_000;
-
-    private record Claim(long millis, Event event) {
-
-        static Claim of(byte[] mark) {
-            Input in = new Input(mark);
-            if (in.count() != FORMAT) {
-                throw new CorruptDataException("initial content was claimed by a newer version of crdt4j");
-            }
-            return new Claim(
-                    in.number(), new Event(new ReplicaId(in.number(), in.count(Integer.MAX_VALUE)), in.rest()));
+    private static Event eventIn(byte[] mark) {
+        Input in = new Input(mark);
+        if (in.count() != FORMAT) {
+            throw new CorruptDataException("initial content was claimed by a newer version of crdt4j");
         }
+        return new Event(new ReplicaId(in.number(), in.count(Integer.MAX_VALUE)), in.rest());
+    }
 
-        /* The first claimant may still commit, however late. The same event is applied once, whereas another would double the content. */
-        boolean holdsAgainst(Event wanted, long nowMillis) {
-            boolean isStoredByBoth = event.message().length > 0 && wanted.message().length > 0;
-            return isStoredByBoth || Math.abs(nowMillis - millis) < LIFE_MILLIS;
-        }
-
-        byte[] toBytes() {
-            Output out = new Output()
-                    .count(FORMAT)
-                    .number(millis)
-                    .number(event.identity().id());
-            return out.count(event.identity().incarnation())
-                    .raw(event.message())
-                    .toBytes();
-        }
+    private static byte[] markOf(Event event) {
+        return new Output()
+                .count(FORMAT)
+                .number(event.identity().id())
+                .count(event.identity().incarnation())
+                .raw(event.message())
+                .toBytes();
     }
 
     private static String nameOf(ReplicaId identity) {
         return PREFIX + Hex.of(InitialContent.objectOf(identity));
     }
 
-    /** Claims an object that has no initial content in the log, and returns the event that has won. Its message is empty if a client has it. */
-    public Event claim(int generation, Event wanted, long nowMillis) {
+    /**
+     * Claims an object that has no initial content in the log, and returns the event that has won. Its message is empty if the log has it by
+     * now, or if only the upload of a client may bring it.
+     */
+    public Event claim(int generation, Event wanted) {
         String name = nameOf(wanted.identity());
         Map<String, byte @Nullable []> mark = new HashMap<>();
-        mark.put(name, new Claim(nowMillis, wanted).toBytes());
+        mark.put(name, markOf(wanted));
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             byte[] present = store.mark(space, name);
-            Claim first = present == null ? null : Claim.of(present);
-            if (first != null && first.holdsAgainst(wanted, nowMillis)) {
-                return first.event;
-            } else if (store.mark(space, generation, name, present, mark)) {
+            if (present != null) {
+                return eventIn(present);
+            } else if (store.mark(space, generation, name, null, mark)) {
                 return wanted;
             }
         }
         throw new IllegalStateException("space '" + space + "' was deleted while it was initialised: try again");
+    }
+
+    /** Takes the messages out of claims whose content the log has, so that the content of a user is not kept after its removal. */
+    public void stored(int generation, List<ReplicaId> identities) {
+        Map<String, byte @Nullable []> marks = new HashMap<>();
+        identities.forEach(identity -> marks.put(nameOf(identity), markOf(new Event(identity, new byte[0]))));
+        store.mark(space, generation, ABSENT, null, marks);
     }
 
     /** Returns the messages of those among some initial events that were made with this store. */
@@ -82,7 +82,7 @@ public record Claims(Store store, String space) {
         List<byte[]> messages = new ArrayList<>();
         for (ReplicaId identity : identities) {
             byte[] mark = store.mark(space, nameOf(identity));
-            Event event = mark == null ? null : Claim.of(mark).event;
+            Event event = mark == null ? null : eventIn(mark);
             if (event != null && event.identity().equals(identity) && event.message().length > 0) {
                 messages.add(event.message());
             }

@@ -30,7 +30,7 @@ public record Initializer(Settings settings, LoadedSpaces spaces) {
         return spaces.use(space, loaded -> add(loaded, claimed(loaded, events)));
     }
 
-    /* If a client has the claim with other content, its upload brings that content. */
+    /* If other content has the claim and no message, the log or the upload of a client brings that content. */
     private List<Event> claimed(LoadedSpace loaded, List<Event> events) {
         Claims claims = new Claims(spaces.openStore(), loaded.name());
         Set<Long> done = InitialContent.objectsOf(loaded.replica().version());
@@ -40,12 +40,12 @@ public record Initializer(Settings settings, LoadedSpaces spaces) {
                 continue;
             }
             Event first = InitialContent.isContent(event.identity())
-                    ? claims.claim(loaded.generation().number(), event, System.currentTimeMillis())
+                    ? claims.claim(loaded.generation().number(), event)
                     : event;
-            if (first.message().length > 0) {
-                winners.add(first);
-            } else if (first.identity().equals(event.identity())) {
+            if (first.identity().equals(event.identity())) {
                 winners.add(event);
+            } else if (first.message().length > 0) {
+                winners.add(first);
             }
         }
         return winners;

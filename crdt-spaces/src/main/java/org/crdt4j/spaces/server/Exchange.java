@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
@@ -135,15 +136,17 @@ final class Exchange {
                 throw new Decline(Frame.Why.TOO_MANY);
             }
             VersionVector claimed = sync.has().applyTo(signed.version());
+            CompletableFuture<Void> stored = CompletableFuture.completedFuture(null);
             if (uploads) {
                 InitialUploads initial = new InitialUploads(
                         hub, watch, loaded, sync.has().entries().keySet());
                 accept(loaded, sync.upload(), signed.version(), initial);
+                stored = initial.confirmation();
             } else if (verdict == Frame.Verdict.READ_ONLY) {
                 noteChangesOfReader(claimed, loaded.replica().version());
             }
             has = claimed.meet(loaded.replica().version());
-            return uploads ? loaded.confirmation() : CompletableFuture.completedFuture(null);
+            return stored;
         });
     }
 
@@ -194,9 +197,9 @@ final class Exchange {
             Predicate<ReplicaId> writers = writers(version, vouched, reach);
             checkRoom(loaded, upload, writers);
             Function<Upload, Verdict> rule = session.user().rule();
-            Runnable claim = () -> initial.claim(upload, writers);
+            Consumer<Predicate<byte[]>> claim = isAllowedAlone -> initial.claim(upload, writers, isAllowedAlone);
             if (rule == null) {
-                claim.run();
+                claim.accept(part -> true);
                 loaded.accept(session.user().name(), upload, writers);
             } else if (!isAccepted(new RuleCheck(hub, session.user().name(), rule, loaded, isAsMade)
                     .accept(upload, writers, broughtBack(version, vouched, reach), claim))) {

@@ -3,13 +3,17 @@ package org.crdt4j.spaces.server;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.InitialContent;
+import org.crdt4j.replica.InitialContent.Event;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.initial.Claims;
 import org.crdt4j.spaces.loaded.LoadedSpace;
@@ -21,7 +25,9 @@ final class InitialUploads {
     private final Hub hub;
     private final LoadedSpace loaded;
     /* the identities of the client's initial content for objects that have none here */
-    private final List<ReplicaId> offered = new ArrayList<>(0);
+    private final Set<ReplicaId> offered = new HashSet<>(0);
+    /* those among them that have the claim of their object */
+    private final Set<ReplicaId> claimed = new HashSet<>(0);
 
     /**
      * Declines an upload with initial content for an object that has got other content since the last answer. The client then learns of that
@@ -50,26 +56,71 @@ final class InitialUploads {
     }
 
     /**
-     * Claims the objects whose initial content is in an upload, or declines the upload if another has one of them. A claim keeps all other
-     * content from its object, so it is made only for an upload that can be applied and that the rule has accepted.
+     * Claims the objects whose initial content is in an upload. If other content has the claim of an object, this stores that content and
+     * declines the upload. A claim is final, so it is made only for an upload that can be applied and that the rule has accepted.
      *
-     * @throws org.crdt4j.error.CrdtException if the upload cannot be applied
+     * @param isAllowedAlone whether the rule accepts a part of the upload without the rest
+     * @throws CrdtException if the upload cannot be applied
      */
-    void claim(byte[] upload, Predicate<ReplicaId> mayWrite) {
+    void claim(byte[] upload, Predicate<ReplicaId> mayWrite, Predicate<byte[]> isAllowedAlone) {
         if (offered.isEmpty()) {
             return;
         }
-        VersionVector uploaded = ReplicaLog.of(loaded.replica()).check(upload, mayWrite);
+        InitialContent initial = InitialContent.of(loaded.replica());
         Claims claims = new Claims(hub.spaces.store(), loaded.name());
-        int generation = loaded.generation().number();
-        for (ReplicaId writer : offered) {
-            InitialContent.Event wanted = new InitialContent.Event(writer, new byte[0]);
-            if (uploaded.get(writer) > 0
-                    && !claims.claim(generation, wanted, hub.rules.clock().millis())
-                            .identity()
-                            .equals(writer)) {
-                throw new Exchange.Decline(Frame.Why.LATER);
+        List<Event> rivals = new ArrayList<>(0);
+        for (Event content : initial.contentIn(upload, mayWrite)) {
+            if (offered.contains(content.identity()) && !claimed.contains(content.identity())) {
+                Event first = claims.claim(loaded.generation().number(), forOthers(content, isAllowedAlone));
+                if (first.identity().equals(content.identity())) {
+                    claimed.add(first.identity());
+                } else {
+                    rivals.add(first);
+                }
             }
         }
+        if (!rivals.isEmpty()) {
+            complete(initial, rivals);
+            throw new Exchange.Decline(Frame.Why.LATER);
+        }
+    }
+
+    /* Another process would store the content without the rest of the upload, which must not get around a check. */
+    private Event forOthers(Event content, Predicate<byte[]> isAllowedAlone) {
+        Event withoutMessage = new Event(content.identity(), new byte[0]);
+        try {
+            List<byte[]> unused = ReplicaLog.of(loaded.replica()).check(content.message(), InitialContent::isInitial);
+            return isAllowedAlone.test(content.message()) ? content : withoutMessage;
+        } catch (CrdtException needsTheRest) {
+            return withoutMessage;
+        }
+    }
+
+    /* The process that has made a claim may have ended before it stored the content. */
+    private void complete(InitialContent initial, List<Event> events) {
+        loaded.addMessages(log -> {
+            for (Event event : events) {
+                if (event.message().length > 0 && initial.complete(event)) {
+                    log.add(event.message());
+                }
+            }
+        });
+    }
+
+    /** Returns a future that completes when the changes of the space are stored, and the claims of this upload no longer have their content. */
+    CompletableFuture<Void> confirmation() {
+        if (claimed.isEmpty()) {
+            return loaded.confirmation();
+        }
+        VersionVector version = loaded.replica().version();
+        List<ReplicaId> applied =
+                claimed.stream().filter(identity -> version.get(identity) > 0).toList();
+        return loaded.confirmation().thenRun(() -> {
+            try {
+                new Claims(hub.spaces.store(), loaded.name()).stored(loaded.generation().number(), applied);
+            } catch (RuntimeException failure) {
+                hub.failed("the claims of space '" + loaded.name() + "' keep their content", failure);
+            }
+        });
     }
 }

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
@@ -55,12 +57,12 @@ final class RuleCheck {
      * Applies an upload completely or not at all.
      *
      * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
-     * @param whenAccepted runs under no lock, before an accepted upload is applied
+     * @param whenAccepted runs under no lock, before an accepted upload is applied. It can ask whether the rule accepts a part alone
      * @return what the rule has refused; empty if the upload was applied
      * @throws Exchange.Decline if the rule has failed
      */
     List<Frame.RefusedEvents> accept(
-            byte[] upload, Predicate<ReplicaId> writers, VersionVector confirmed, Runnable whenAccepted) {
+            byte[] upload, Predicate<ReplicaId> writers, VersionVector confirmed, Consumer<Predicate<byte[]>> whenAccepted) {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long uploadsBefore = loaded.checkedUploads.get();
             boolean mayIgnoreServer = attempt >= ATTEMPTS_AGAINST_SERVER;
@@ -68,7 +70,8 @@ final class RuleCheck {
             UploadReview review = UploadReview.begin(loaded.replica(), upload, writers, confirmed);
             Map<CausalContext, String> refused = review.ask(this::ask);
             if (refused.isEmpty()) {
-                whenAccepted.run();
+                whenAccepted.accept(part -> Arrays.equals(part, upload)
+                        || UploadReview.begin(loaded.replica(), part, writers, confirmed).ask(this::ask).isEmpty());
                 if (review.apply(accepted -> store(accepted, writers), standsAnyway)) {
                     return List.of();
                 }

@@ -4,11 +4,14 @@ package org.crdt4j.spaces.sync;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +36,8 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class InitialContentTest {
     private final Devices devices = new Devices();
@@ -207,10 +212,6 @@ final class InitialContentTest {
             CompletableFuture<Void> late =
                     here.confirm(() -> here.initialize(tx -> tx.list("list").add("first")));
             commit.awaitArrival();
-            Store.Mark claim = processes.store.marks("s", "initial/", "", 1).get(0);
-            byte[] old = claim.value().clone();
-            Arrays.fill(old, 1, 1 + Long.BYTES, (byte) 0); // the time of the claim
-            assertTrue(processes.store.mark("s", 0, claim.name(), claim.value(), Map.of(claim.name(), old)));
 
             Space there = processes.start().space("s");
             done(there.confirm(() -> there.initialize(tx -> tx.list("list").add("second"))));
@@ -220,6 +221,76 @@ final class InitialContentTest {
             assertEquals(
                     List.of("first"), processes.start().space("s").list("list").snapshot());
         }
+    }
+
+    /* Returns the commit of a server that has claimed the objects of an upload, and has not stored it. */
+    private static Line.Held uploadWithoutCommit(Device device, Server slow) {
+        done(slow.space("s").confirm(() -> slow.space("s").counter("other").increment()));
+        device.cable().leadTo(slow.endpoint());
+        Line.Held commit = slow.process().line().holdCommitOfChanges();
+        device.goOnline();
+        commit.awaitArrival();
+        return commit;
+    }
+
+    private static void syncDespitePauses(Device device) {
+        CompletableFuture<Void> synced = device.space("s").sync().synced();
+        until(() -> {
+            device.cable().fire(delay -> delay.toSeconds() < 10);
+            return synced.isDone();
+        });
+        done(synced);
+    }
+
+    /* If the server's clock is behind, the device corrects its times, and uploads a state in place of its changes. */
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 0", "false, 2", "true, 2"})
+    void anUploadThatIsCommittedLongAfterItsClaimDoublesNothingAndHoldsNobodyUp(boolean isRivalADevice, int minutesBehind) {
+        Server slow = devices.server(database, builder -> builder, builder -> builder.clock(() -> Instant.now().minus(Duration.ofMinutes(minutesBehind))));
+        Device ann = edited("ann", InitialContentTest::first, InitialContentTest::editAsAnn);
+        Line.Held commit = uploadWithoutCommit(ann, slow);
+
+        Device bob = edited("bob", isRivalADevice ? InitialContentTest::second : tx -> {}, space -> {});
+        if (!isRivalADevice) {
+            done(server.space("s").confirm(() -> server.space("s").initialize(InitialContentTest::second)));
+        }
+        bob.goOnline();
+        syncDespitePauses(bob);
+        assertEquals("hello dear world", bob.space("s").text("text").toString());
+        bob.space("s").text("text").delete(6, 11);
+        bob.synced("s");
+        commit.resume();
+
+        Space expected = server.space("expected");
+        expected.initialize(InitialContentTest::first);
+        editAsAnn(expected);
+        expected.text("text").delete(6, 11);
+        assertEquals(values(expected), values(ann.synced("s")));
+        assertEquals(values(expected), values(bob.synced("s")));
+        assertEquals(values(expected), values(devices.server(database).space("s")));
+    }
+
+    @Test
+    void contentThatARuleTakesOnlyWithItsCorrectionIsNeverStoredAlone() {
+        Server strict = devices.server(database, builder -> builder, builder -> builder.rule((user, upload) ->
+                upload.after().register("price").value().equals(Optional.of(1)) ? Verdict.refuse("too low") : Verdict.accept()));
+        Device ann = edited("ann", tx -> tx.register("price").assign(1), space -> space.register("price").assign(5));
+        Line.Held commit = uploadWithoutCommit(ann, strict);
+
+        done(server.space("s").confirm(() -> server.space("s").initialize(tx -> tx.register("price").assign(100))));
+        assertEquals(Optional.empty(), server.space("s").register("price").value());
+        commit.resume();
+
+        ann.synced("s");
+        assertEquals(Optional.of(5), devices.server(database).space("s").register("price").value());
+    }
+
+    @Test
+    void aClaimDoesNotKeepTheContentOfADeviceOnceThatIsStored() {
+        meet(edited("ann", tx -> tx.text("text").append("private"), space -> {}));
+        List<Store.Mark> claims = database.marks("s", "initial/", "", 10);
+        assertEquals(1, claims.size());
+        assertFalse(new String(claims.get(0).value(), StandardCharsets.ISO_8859_1).contains("private"));
     }
 
     @Test
