@@ -125,7 +125,11 @@ final class Tracks {
         client.shelf.discardHeldBack(track.space); // first, so that a crash cannot leave them to be sent
         Consumer<LoadedSpace> deletion = loaded -> client.spaces.deviceStore().delete(track.space);
         return remove(
-                track, SpaceHost.Cause.ASKED, Reasons.LEFT, deletion, (copy, passedOn) -> CompletableFuture.completedFuture(false));
+                track,
+                SpaceHost.Cause.ASKED,
+                Reasons.LEFT,
+                deletion,
+                (copy, passedOn) -> CompletableFuture.completedFuture(false));
     }
 
     private ReplicaObjects remove(

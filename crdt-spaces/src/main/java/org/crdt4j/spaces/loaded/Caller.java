@@ -100,9 +100,8 @@ public final class Caller {
                 outer.used.addAll(mine.used);
             }
         }
-        Function<LoadedSpace, CompletableFuture<Void>> confirmation = mayBeAside
-                ? LoadedSpace::confirmationInLogOrAside
-                : LoadedSpace::confirmation;
+        Function<LoadedSpace, CompletableFuture<Void>> confirmation =
+                mayBeAside ? LoadedSpace::confirmationInLogOrAside : LoadedSpace::confirmation;
         return mine.used.size() == 1
                 ? confirmation.apply(mine.used.iterator().next())
                 : CompletableFuture.allOf(mine.used.stream().map(confirmation).toArray(CompletableFuture<?>[]::new));

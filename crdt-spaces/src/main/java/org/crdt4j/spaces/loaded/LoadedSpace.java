@@ -58,11 +58,7 @@ public final class LoadedSpace extends Cached {
      * @param keeper gets the changes that the application makes meanwhile
      */
     public record Dropping(
-            Reason reason,
-            boolean isReported,
-            boolean hasLoss,
-            Runnable deleted,
-            LastChanges.Keeper keeper) {}
+            Reason reason, boolean isReported, boolean hasLoss, Runnable deleted, LastChanges.Keeper keeper) {}
 
     /**
      * The result of a query of the replica.
@@ -735,7 +731,8 @@ public final class LoadedSpace extends Cached {
             return drop.keeper;
         }
         return (copy, passedOn) -> isDeleted() && !unconfirmed.isEmpty()
-                ? wiring.deletedByAnother(name, generation.number(), copy, storedVersion().join(passedOn))
+                ? wiring.deletedByAnother(
+                        name, generation.number(), copy, storedVersion().join(passedOn))
                 : CompletableFuture.completedFuture(isDeleted());
     }
 
@@ -810,7 +807,8 @@ public final class LoadedSpace extends Cached {
     private void completeIfKept(CompletableFuture<Void> result, long number, LostChangesException loss) {
         var unused = lastChanges()
                 .keep(number, keeper())
-                .thenApplyAsync(isKept -> isKept ? result.complete(null) : result.completeExceptionally(loss), callbacks);
+                .thenApplyAsync(
+                        isKept -> isKept ? result.complete(null) : result.completeExceptionally(loss), callbacks);
     }
 
     @Override

@@ -117,7 +117,8 @@ final class InitialUploads {
                 claimed.stream().filter(identity -> version.get(identity) > 0).toList();
         return loaded.confirmation().thenRun(() -> {
             try {
-                new Claims(hub.spaces.store(), loaded.name()).stored(loaded.generation().number(), applied);
+                new Claims(hub.spaces.store(), loaded.name())
+                        .stored(loaded.generation().number(), applied);
             } catch (RuntimeException failure) {
                 hub.failed("the claims of space '" + loaded.name() + "' keep their content", failure);
             }

@@ -62,7 +62,10 @@ final class RuleCheck {
      * @throws Exchange.Decline if the rule has failed
      */
     List<Frame.RefusedEvents> accept(
-            byte[] upload, Predicate<ReplicaId> writers, VersionVector confirmed, Consumer<Predicate<byte[]>> whenAccepted) {
+            byte[] upload,
+            Predicate<ReplicaId> writers,
+            VersionVector confirmed,
+            Consumer<Predicate<byte[]>> whenAccepted) {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long uploadsBefore = loaded.checkedUploads.get();
             boolean mayIgnoreServer = attempt >= ATTEMPTS_AGAINST_SERVER;
@@ -71,7 +74,9 @@ final class RuleCheck {
             Map<CausalContext, String> refused = review.ask(this::ask);
             if (refused.isEmpty()) {
                 whenAccepted.accept(part -> Arrays.equals(part, upload)
-                        || UploadReview.begin(loaded.replica(), part, writers, confirmed).ask(this::ask).isEmpty());
+                        || UploadReview.begin(loaded.replica(), part, writers, confirmed)
+                                .ask(this::ask)
+                                .isEmpty());
                 if (review.apply(accepted -> store(accepted, writers), standsAnyway)) {
                     return List.of();
                 }

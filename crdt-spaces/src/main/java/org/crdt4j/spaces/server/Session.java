@@ -85,6 +85,9 @@ final class Session implements QueuedSession {
     private volatile long serveAt;
     private volatile boolean isOver;
 
+    /* completes when the web server no longer has to wait for this session */
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
     Session(Hub hub, Handshake handshake, SocketConnection connection) {
         this.hub = hub;
         this.handshake = handshake;
@@ -253,8 +256,11 @@ final class Session implements QueuedSession {
         return tokenDueAt == 0;
     }
 
-    /** Asks the application what the user may do with a space now. */
+    /** Asks the application what the user may do with a space now. Throws a {@link Violation} if the connection is closed. */
     Access access(String space) {
+        if (isOver) { // one task may ask about thousands of spaces
+            throw new Violation("the connection is closed");
+        }
         return space.equals(Secrets.SPACE) || !isLoggedIn()
                 ? Access.NONE
                 : Objects.requireNonNull(
@@ -409,7 +415,15 @@ final class Session implements QueuedSession {
 
     @Override
     public CompletableFuture<Void> enqueueClose() {
-        return queue.submit(this::release, true);
+        var unused = queue.submit(this::release, true).whenComplete((done, failure) -> ended.complete(null));
+        return ended;
+    }
+
+    /* The client asks again for all that has no answer, so nothing is lost. */
+    @Override
+    public void serverStops() {
+        isOver = true;
+        ended.complete(null);
     }
 
     private void release() {

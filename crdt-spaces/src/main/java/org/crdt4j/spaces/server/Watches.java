@@ -97,6 +97,8 @@ final class Watches {
     private Access accessOr(Watch watch, Access otherwise) {
         try {
             return session.access(watch.space);
+        } catch (Violation closed) {
+            throw closed;
         } catch (RuntimeException failure) {
             hub.failed("the access rule has failed", failure);
             return otherwise;

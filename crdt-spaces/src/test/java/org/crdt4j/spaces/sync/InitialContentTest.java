@@ -6,7 +6,6 @@ import static org.crdt4j.faults.Processes.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -245,8 +244,12 @@ final class InitialContentTest {
     /* If the server's clock is behind, the device corrects its times, and uploads a state in place of its changes. */
     @ParameterizedTest
     @CsvSource({"false, 0", "true, 0", "false, 2", "true, 2"})
-    void anUploadThatIsCommittedLongAfterItsClaimDoublesNothingAndHoldsNobodyUp(boolean isRivalADevice, int minutesBehind) {
-        Server slow = devices.server(database, builder -> builder, builder -> builder.clock(() -> Instant.now().minus(Duration.ofMinutes(minutesBehind))));
+    void anUploadThatIsCommittedLongAfterItsClaimDoublesNothingAndHoldsNobodyUp(
+            boolean isRivalADevice, int minutesBehind) {
+        Server slow = devices.server(
+                database,
+                builder -> builder,
+                builder -> builder.clock(() -> Instant.now().minus(Duration.ofMinutes(minutesBehind))));
         Device ann = edited("ann", InitialContentTest::first, InitialContentTest::editAsAnn);
         Line.Held commit = uploadWithoutCommit(ann, slow);
 
@@ -272,17 +275,29 @@ final class InitialContentTest {
 
     @Test
     void contentThatARuleTakesOnlyWithItsCorrectionIsNeverStoredAlone() {
-        Server strict = devices.server(database, builder -> builder, builder -> builder.rule((user, upload) ->
-                upload.after().register("price").value().equals(Optional.of(1)) ? Verdict.refuse("too low") : Verdict.accept()));
-        Device ann = edited("ann", tx -> tx.register("price").assign(1), space -> space.register("price").assign(5));
+        Server strict = devices.server(
+                database,
+                builder -> builder,
+                builder -> builder.rule((user, upload) ->
+                        upload.after().register("price").value().equals(Optional.of(1))
+                                ? Verdict.refuse("too low")
+                                : Verdict.accept()));
+        Device ann = edited(
+                "ann",
+                tx -> tx.register("price").assign(1),
+                space -> space.register("price").assign(5));
         Line.Held commit = uploadWithoutCommit(ann, strict);
 
-        done(server.space("s").confirm(() -> server.space("s").initialize(tx -> tx.register("price").assign(100))));
+        done(server.space("s")
+                .confirm(() ->
+                        server.space("s").initialize(tx -> tx.register("price").assign(100))));
         assertEquals(Optional.empty(), server.space("s").register("price").value());
         commit.resume();
 
         ann.synced("s");
-        assertEquals(Optional.of(5), devices.server(database).space("s").register("price").value());
+        assertEquals(
+                Optional.of(5),
+                devices.server(database).space("s").register("price").value());
     }
 
     @Test

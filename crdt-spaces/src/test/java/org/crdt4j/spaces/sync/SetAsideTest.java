@@ -456,7 +456,8 @@ final class SetAsideTest {
         assertEquals(LostChangesException.Reason.REVOKED, writer.losses().get(0).reason());
 
         grant(Access.WRITE);
-        until(() -> kindsOfWork().isEmpty() && server.space("job").counter("visits").value() == 1);
+        until(() ->
+                kindsOfWork().isEmpty() && server.space("job").counter("visits").value() == 1);
         assertEquals(7, bob.synced("job").counter("hours").value());
         assertEquals(7, server.space("job").counter("hours").value());
     }

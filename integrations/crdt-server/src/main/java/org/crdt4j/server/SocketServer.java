@@ -71,9 +71,13 @@ public final class SocketServer implements AutoCloseable {
         return connector.getLocalPort();
     }
 
-    /** Closes all sockets, with a code after which clients reconnect, and frees the port. */
+    /**
+     * Closes all sockets, with a code after which clients reconnect, and frees the port. It waits for at most 10 seconds until the last messages
+     * are written and those of editors are handled. It does not wait for the authenticator or a rule of an endpoint for spaces.
+     */
     @Override
     public void close() {
+        endpoints.values().forEach(Links::beginClosing);
         endpoints.values().forEach(Links::close);
         try {
             jetty.stop();

@@ -167,6 +167,12 @@ public final class Link implements SocketConnection {
         });
     }
 
+    /** Closes the socket with a code after which clients reconnect. */
+    void serverStops() {
+        close(GOING_AWAY, "the server stops");
+        receiver.serverStops();
+    }
+
     /** Notes that the socket has closed or failed. */
     public void lost() {
         queue.execute(() -> end(GOING_AWAY, "the connection is lost"));

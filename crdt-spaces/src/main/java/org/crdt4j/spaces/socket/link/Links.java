@@ -51,6 +51,7 @@ public final class Links implements AutoCloseable {
 
     private final CountDownLatch allEnded = new CountDownLatch(1);
     private volatile boolean closing;
+    private volatile long deadline;
     private int ticks;
 
     /**
@@ -81,7 +82,7 @@ public final class Links implements AutoCloseable {
         Link link = new Link(this, endpoint, wire);
         open.add(link);
         if (closing) {
-            link.close(Link.GOING_AWAY, "the server stops");
+            link.serverStops();
         }
         return link;
     }
@@ -119,15 +120,22 @@ public final class Links implements AutoCloseable {
         }
     }
 
-    /** Closes all sockets with a code after which clients reconnect, and waits some seconds for their sessions to end. */
+    /** Begins to close all sockets with a code after which clients reconnect. The time for {@link #close} runs from the first call. */
+    public void beginClosing() {
+        if (!closing) {
+            deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSING_SECONDS);
+            closing = true;
+            open.forEach(Link::serverStops);
+            noteIfAllEnded();
+        }
+    }
+
+    /** Closes all sockets, and waits some seconds for their sessions to end. */
     @Override
     public void close() {
-        closing = true;
-        open.forEach(link -> link.close(Link.GOING_AWAY, "the server stops"));
-        noteIfAllEnded();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSING_SECONDS);
+        beginClosing();
         try {
-            boolean unusedEnded = allEnded.await(CLOSING_SECONDS, TimeUnit.SECONDS);
+            boolean unusedEnded = allEnded.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             timer.shutdown();
             boolean unused = timer.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {

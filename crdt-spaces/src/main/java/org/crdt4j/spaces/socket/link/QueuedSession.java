@@ -19,4 +19,10 @@ public interface QueuedSession extends SocketSession {
 
     /** Ends the session after the queued messages, and returns a future that completes then. */
     CompletableFuture<Void> enqueueClose();
+
+    /**
+     * Takes the news that the server stops, on any thread and without blocking. A session whose peer repeats what was not answered drops its
+     * queued messages, and lets {@link #enqueueClose} complete without waiting for the application.
+     */
+    default void serverStops() {}
 }

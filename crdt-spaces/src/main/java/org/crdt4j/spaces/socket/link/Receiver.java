@@ -36,6 +36,9 @@ final class Receiver {
     private @Nullable SocketSession session;
     private long unhandledBytes;
 
+    /* The thread that stops the server reads this. It stays set while the session ends. */
+    private volatile @Nullable QueuedSession stoppable;
+
     /* The part that waits until the session has handled earlier messages. The timer reads this too. */
     private volatile @Nullable Part paused;
 
@@ -47,7 +50,18 @@ final class Receiver {
     }
 
     void open(SocketEndpoint endpoint, Handshake handshake) {
-        queue.runAndWait(() -> callSession(() -> session = endpoint.open(handshake, link)));
+        queue.runAndWait(() -> callSession(() -> {
+            session = endpoint.open(handshake, link);
+            stoppable = session instanceof QueuedSession queued ? queued : null;
+        }));
+    }
+
+    /** Tells the session that the server stops. The link must be closing, so that a session which is opened later gets no message. */
+    void serverStops() {
+        QueuedSession queued = stoppable;
+        if (queued != null) {
+            queued.serverStops();
+        }
     }
 
     void receive(Part part) {
