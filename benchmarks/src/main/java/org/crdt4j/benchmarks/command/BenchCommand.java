@@ -34,6 +34,8 @@ public final class BenchCommand {
     static final int EXIT_FAILED = 1;
     static final int EXIT_USAGE = 2;
 
+    private static final Path RAW_RESULTS = Docs.REPORTS.resolve("raw");
+
     private final Path repository;
     private final PrintStream out;
     private final PrintStream err;
@@ -159,7 +161,7 @@ public final class BenchCommand {
         Session session = new Session(request.jdk(), err);
         session.run(steps);
         for (Probe probe : probes) {
-            session.probe(probe, Map.of(Postgres.URL_VARIABLE, request.jdbc().orElse("")));
+            session.probe(probe, Map.of(Postgres.URL_VARIABLE, request.jdbc().orElse("")), repository.resolve(RAW_RESULTS));
         }
         err.printf("done in %s%n", Durations.text(session.seconds()));
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);

@@ -13,7 +13,8 @@ final class Help {
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
           --page           measures and rewrites the page on performance, in about eight minutes; its parts for --only:
-                           updates, objects, nodes, libraries, cache, spaces, clients, editors
+                           updates, objects, nodes, libraries, cache, spaces, clients, editors, and keystrokes, which
+                           takes five more minutes and is measured only if it is named
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes
@@ -23,7 +24,7 @@ final class Help {
           --spaces         spaces on a private PostgreSQL, beside plain JDBC, in under 90 seconds; with --only million,
                            a million spaces in 256 MB of heap instead, in a few minutes
           --clients        clients of spaces over WebSockets, and history, in about a minute; needs PostgreSQL
-          --editors        the server for Yjs editors beside Hocuspocus and y-websocket, in about ten minutes; needs npm
+          --editors        the server for Yjs editors beside Hocuspocus and y-websocket, in about seven minutes; needs npm
           --check          ours and the floor at 1,000 elements; fails if a ratio is 1.6 times the stored one, and
                            beyond the noise
           --docs           measures nothing; generates the page and the reports from the stored results

@@ -20,7 +20,8 @@ enum PagePart {
     CACHE(Section.CACHE),
     SPACES(Section.SPACES),
     CLIENTS(Section.CLIENTS),
-    EDITORS(Section.EDITORS);
+    EDITORS(Section.EDITORS),
+    KEYSTROKES(Section.KEYSTROKES);
 
     private static final int OBJECT_COUNT = 100_000;
 
@@ -40,6 +41,11 @@ enum PagePart {
     /** Returns its name for {@code --only}. */
     String title() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether a run without {@code --only} measures it. Such a run keeps the stored figures of the other parts. */
+    boolean isMeasuredByDefault() {
+        return this != KEYSTROKES;
     }
 
     List<Cell> cells(PerformancePage page) {
@@ -67,7 +73,8 @@ enum PagePart {
             case NODES -> List.of(Probe.PAIRS.briefly(15), Probe.CLUSTERS.briefly(40));
             case LIBRARIES -> List.of(Probe.SIZES.briefly(4));
             case CLIENTS -> List.of(Probe.CLIENTS);
-            case EDITORS -> List.of(Probe.EDITORS_WITHOUT_KEYSTROKES);
+            case EDITORS -> List.of(Probe.EDITORS);
+            case KEYSTROKES -> List.of(Probe.KEYSTROKES);
             case SPACES ->
                 List.of(
                         Probe.spaces(List.of("writes", "listener", "load", "heap")),

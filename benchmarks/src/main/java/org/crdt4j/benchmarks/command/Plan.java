@@ -57,6 +57,9 @@ final class Plan {
         if (plan.wantsOneOf(Measure.EDITORS_HEAP)) {
             plan.probes.add(Probe.EDITORS);
         }
+        if (plan.wantsOneOf(Measure.EDITORS_KEYSTROKE)) {
+            plan.probes.add(Probe.KEYSTROKES);
+        }
         return plan;
     }
 
@@ -91,7 +94,7 @@ final class Plan {
             case ELEMENTS -> bySize(measure, "size", sizes());
             case REPLICAS -> bySize(measure, "replicas", powers(3, isSmoke() ? 1 : 5));
             case VALUES -> bySize(measure, "bytes", isSmoke() ? new int[] {1 << 10} : kibibytes());
-            case HEAP, PAIR, CLUSTER, CLIENTS, SPACES, EDITORS ->
+            case HEAP, PAIR, CLUSTER, CLIENTS, SPACES, EDITORS, KEYSTROKES ->
                 throw new IllegalStateException(measure.section() + " is measured by a separate program, not by JMH");
             case WORST -> worst(measure);
             case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));

@@ -7,6 +7,7 @@ import org.crdt4j.benchmarks.change.ChangeProbe;
 import org.crdt4j.benchmarks.curve.HeapProbe;
 import org.crdt4j.benchmarks.delivery.BufferProbe;
 import org.crdt4j.benchmarks.editors.EditorsProbe;
+import org.crdt4j.benchmarks.editors.KeystrokesProbe;
 import org.crdt4j.benchmarks.network.ClusterProbe;
 import org.crdt4j.benchmarks.network.PairProbe;
 import org.crdt4j.benchmarks.report.Measure;
@@ -58,14 +59,14 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
 
     /** Servers for editors: 2,000 and 20,000 pages, and 1,000 clients for ten seconds, in which Hocuspocus stores each document once. */
     static final Probe EDITORS = new Probe(
-            "servers for editors",
-            EditorsProbe.class.getName(),
-            List.of("2000", "20000", "1000", "8", "5", "2000"),
-            560);
+            "servers for editors", EditorsProbe.class.getName(), List.of("2000", "20000", "1000", "8", "5"), 100);
 
-    /** The same without the processor time of single keystrokes, whose warm-up takes minutes. */
-    static final Probe EDITORS_WITHOUT_KEYSTROKES = new Probe(
-            "servers for editors", EditorsProbe.class.getName(), List.of("2000", "20000", "1000", "8", "5", "0"), 100);
+    /** The processor time of a keystroke at those servers. Most of the time goes to the warm-up. */
+    static final Probe KEYSTROKES = new Probe(
+            "the processor time of keystrokes",
+            KeystrokesProbe.class.getName(),
+            List.of("2000", "38000", "6000", "1000", "1000"),
+            290);
 
     Probe(String title, String main, List<String> arguments, double seconds) {
         this(title, main, arguments, seconds, HEAP_MIB);

@@ -2,7 +2,6 @@
 package org.crdt4j.benchmarks.command;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -157,18 +156,16 @@ final class Session {
         return options.build();
     }
 
-    /** Runs a probe in a separate process, on the JDK to measure, with more environment variables. */
-    void probe(Probe probe, Map<String, String> variables) throws BenchException {
+    /**
+     * Runs a probe in a separate process, on the JDK to measure, with more environment variables. The file that it writes stays in a
+     * directory until its next run, so its figures survive a later failure.
+     */
+    void probe(Probe probe, Map<String, String> variables, Path directory) throws BenchException {
         try {
-            Path file = Files.createTempFile("crdt-bench", ".json");
-            try {
-                start(probe, variables, file);
-                for (JsonElement entry :
-                        JsonParser.parseString(Files.readString(file)).getAsJsonArray()) {
-                    entries.add(entry);
-                }
-            } finally {
-                Files.delete(file);
+            Path file = Files.createDirectories(directory).resolve(probe.main() + ".json");
+            Files.deleteIfExists(file);
+            if (succeeds(probe, variables, file)) {
+                entries.addAll(JsonParser.parseString(Files.readString(file)).getAsJsonArray());
             }
         } catch (IOException e) {
             throw BenchException.failure("cannot count " + probe.title() + ": " + e.getMessage());
@@ -176,7 +173,7 @@ final class Session {
         progress.printf(Locale.ROOT, "[%s] counted %s%n", Durations.text(seconds()), probe.title());
     }
 
-    private void start(Probe probe, Map<String, String> variables, Path file) throws IOException, BenchException {
+    private boolean succeeds(Probe probe, Map<String, String> variables, Path file) throws IOException, BenchException {
         String java = jdk.map(Path::toString).orElse(System.getProperty("java.home")) + "/bin/java";
         List<String> command = new ArrayList<>(List.of(
                 java,
@@ -201,9 +198,10 @@ final class Session {
         try {
             if (process.waitFor() != 0) {
                 failed.add(probe.title());
-                Files.writeString(file, "[]");
                 progress.println("FAILED: " + probe.title() + "; to run it manually: " + String.join(" ", command));
+                return false;
             }
+            return true;
         } catch (InterruptedException e) {
             process.destroy();
             Thread.currentThread().interrupt();

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -16,19 +15,17 @@ import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.YText;
 
 /**
- * Measures the heap of each server with few and with many stored pages, its load and delays while many clients type, and the processor time of a
- * keystroke. It needs Node.js and npm. The 20 open pages have 50 paragraphs; the others have one, so that storing them takes seconds.
+ * Measures the heap of each server with few and with many stored pages, and its load and delays while many clients type. It
+ * needs Node.js and npm. The 20 open pages have 50 paragraphs; the others have one, so that storing them takes seconds.
  */
 public final class EditorsProbe {
 
     private static final int OPEN = 20;
     private static final int PARAGRAPHS = 50;
     private static final int PHRASES = 16;
-    private static final int WARM_UP = 30;
-    private static final int CROWD = 100;
 
-    /** The stored pages at first and later, the clients (a multiple of five), their warm-up, their measured rounds, and the keystrokes of a cold start. */
-    record Sizes(int fewPages, int manyPages, int clients, int warmUpSeconds, int rounds, int keystrokes) {}
+    /** The stored pages at first and later, the clients (a multiple of five), their warm-up, and their measured rounds. */
+    record Sizes(int fewPages, int manyPages, int clients, int warmUpSeconds, int rounds) {}
 
     private final Path directory;
     private final Sizes sizes;
@@ -40,19 +37,12 @@ public final class EditorsProbe {
         this.sizes = sizes;
     }
 
-    /** Runs the program. Arguments: the file to write, the two numbers of pages, the clients, the seconds to warm up, the rounds, and the keystrokes. */
+    /** Runs the program. Arguments: the file to write, the two numbers of pages, the clients, the seconds to warm up, and the rounds. */
     public static void main(String[] arguments) throws Exception {
         int[] numbers = Stream.of(arguments).skip(1).mapToInt(Integer::parseInt).toArray();
-        Path directory = Files.createTempDirectory("crdt-editors");
-        try {
-            Sizes sizes = new Sizes(numbers[0], numbers[1], numbers[2], numbers[3], numbers[4], numbers[5]);
-            Files.writeString(Path.of(arguments[0]), measure(directory, sizes).toString());
-        } finally {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+        Sizes sizes = new Sizes(numbers[0], numbers[1], numbers[2], numbers[3], numbers[4]);
+        try (WorkingDirectory directory = new WorkingDirectory()) {
+            Files.writeString(Path.of(arguments[0]), measure(directory.path, sizes).toString());
         }
     }
 
@@ -63,11 +53,6 @@ public final class EditorsProbe {
             probe.store(count);
             for (Contender contender : Contender.values()) {
                 probe.serve(contender);
-            }
-        }
-        if (sizes.keystrokes() > 0) {
-            for (Contender contender : Contender.values()) {
-                probe.keystrokes(contender);
             }
         }
         return probe.entries;
@@ -114,20 +99,6 @@ public final class EditorsProbe {
                 time(Measure.EDITORS_MEDIAN, contender, typing.delays.getValueAtPercentile(50));
                 time(Measure.EDITORS_P99, contender, typing.delays.getValueAtPercentile(99));
             }
-        }
-    }
-
-    /* A new process, whose first keystrokes show the work of the JIT compiler. */
-    private void keystrokes(Contender contender) throws Exception {
-        try (ServerProcess server = contender.serve(directory)) {
-            Keystrokes keystrokes = new Keystrokes(server);
-            int count = sizes.keystrokes();
-            entries.add(Results.time(Measure.EDITORS_COLD, 2, contender.name(), keystrokes.type(2, count)));
-            keystrokes.type(2, WARM_UP * count);
-            entries.add(Results.time(Measure.EDITORS_KEYSTROKE, 2, contender.name(), keystrokes.type(2, 5 * count)));
-            keystrokes.type(CROWD, count);
-            entries.add(
-                    Results.time(Measure.EDITORS_KEYSTROKE, CROWD, contender.name(), keystrokes.type(CROWD, count)));
         }
     }
 

@@ -9,6 +9,7 @@ import static org.crdt4j.benchmarks.report.Section.DELIVERY;
 import static org.crdt4j.benchmarks.report.Section.EDITORS;
 import static org.crdt4j.benchmarks.report.Section.ELEMENTS;
 import static org.crdt4j.benchmarks.report.Section.HEAP;
+import static org.crdt4j.benchmarks.report.Section.KEYSTROKES;
 import static org.crdt4j.benchmarks.report.Section.OBJECTS;
 import static org.crdt4j.benchmarks.report.Section.PAIR;
 import static org.crdt4j.benchmarks.report.Section.REPLICAS;
@@ -283,15 +284,11 @@ public enum Measure {
 
     EDITORS_HEAP(EDITORS, "editors", "live heap with N stored pages, 20 open", "editors-heap", Target.absolute(30e6)),
     EDITORS_PROCESSOR(EDITORS, "editors", "processor time a second while N clients type", "editors-processor"),
-    EDITORS_KEYSTROKE(
-            EDITORS,
-            "editors",
-            "processor time of a keystroke with N editors",
-            "editors-keystroke",
-            Target.timesBestPeer(1)),
-    EDITORS_COLD(EDITORS, "editors", "the same after a start", "editors-cold"),
     EDITORS_MEDIAN(EDITORS, "editors", "an edit to another client, median", "editors-median"),
     EDITORS_P99(EDITORS, "editors", "an edit to another client, p99", "editors-p99", Target.timesBestPeer(1)),
+
+    EDITORS_KEYSTROKE(KEYSTROKES, "keystrokes", "processor time of a keystroke with N editors", "editors-keystroke", Target.timesBestPeer(1)),
+    EDITORS_COLD(KEYSTROKES, "keystrokes", "the same after a start", "editors-cold"),
 
     SIMULATED_MEDIAN(SIMULATED, "cluster", "a change is everywhere, median", "simulated-median"),
     SIMULATED_WORST(SIMULATED, "cluster", "a change is everywhere, slowest", "simulated-worst"),

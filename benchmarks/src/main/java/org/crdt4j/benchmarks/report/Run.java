@@ -102,7 +102,7 @@ public record Run(
             case SPACES -> "ours and the floor in turns; the round with the median ratio";
             case EDITORS ->
                 "one server after the other; five clients in a document, each with a word and a cursor every two seconds;"
-                        + " only ours stores an edit before it passes it on";
+                        + " single keystrokes are typed in turn; only ours stores an edit before it passes it on";
             case SIMULATED -> "on virtual time";
             default -> "sizes only";
         };

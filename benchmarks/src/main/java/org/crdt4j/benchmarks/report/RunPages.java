@@ -55,6 +55,7 @@ public final class RunPages {
         lines.addAll(OwnTables.deliveryBehind(result.results()));
         lines.addAll(new Table(new Comparison(result.results().figures(Section.CLUSTER))).behind());
         lines.addAll(new Table(new Comparison(result.results().figures(Section.EDITORS))).behind());
+        lines.addAll(new Table(new Comparison(result.results().figures(Section.KEYSTROKES))).behind());
         lines.addAll(spaces(result.results()).behind());
         lines.addAll(clients(result.results()).behind());
         return lines;
@@ -106,7 +107,7 @@ public final class RunPages {
     private static List<Section> tables(SuiteResult result) {
         return Stream.concat(
                         curves(result).stream(),
-                        Stream.of(Section.TEXT, Section.UPDATES, Section.OBJECTS, Section.STORAGE, Section.EDITORS))
+                        Stream.of(Section.TEXT, Section.UPDATES, Section.OBJECTS, Section.STORAGE, Section.EDITORS, Section.KEYSTROKES))
                 .toList();
     }
 

@@ -41,6 +41,8 @@ public enum Section {
     CACHE(Kind.PAGE, "A cache hit"),
     /** Our server for Yjs beside those of npm. */
     EDITORS(Kind.EDITORS, "Servers for Yjs editors"),
+    /** The processor time of a keystroke at those servers. */
+    KEYSTROKES(Kind.EDITORS, "A keystroke at servers for Yjs editors"),
     /** An increasing number of nodes, on virtual time. */
     SIMULATED(Kind.SIMULATED, "A simulated cluster of N nodes");
 

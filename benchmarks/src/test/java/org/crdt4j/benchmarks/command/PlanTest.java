@@ -97,16 +97,27 @@ class PlanTest {
     }
 
     @Test
-    void page_isCoveredByItsParts_inUnderSevenMinutes() throws IOException {
+    void page_isCoveredByItsParts_inUnderSevenMinutes() throws IOException, BenchException {
         PerformancePage page = PerformancePage.read();
         List<PerformancePage.Cell> cells = new ArrayList<>();
         double seconds = 0;
         for (PagePart part : PagePart.values()) {
             cells.addAll(part.cells(page));
-            seconds += Plan.seconds(part.steps(page, false), part.probes());
+            if (Request.parse(List.of("--page")).wants(part)) {
+                seconds += Plan.seconds(part.steps(page, false), part.probes());
+            }
         }
         assertEquals(Set.copyOf(page.cells()), Set.copyOf(cells));
         assertTrue(seconds < TEN_MINUTES * 0.7, "it takes " + Durations.text(seconds));
+    }
+
+    @Test
+    void keystrokes_areTheOnlyPartThatHasToBeNamed_andTakeAtMostFiveMinutes() throws BenchException {
+        for (PagePart part : PagePart.values()) {
+            assertEquals(part != PagePart.KEYSTROKES, Request.parse(List.of("--page")).wants(part), part::title);
+            assertTrue(Request.parse(List.of("--page", "--only", part.title())).wants(part), part::title);
+        }
+        assertTrue(Plan.seconds(List.of(), PagePart.KEYSTROKES.probes()) <= TEN_MINUTES / 2);
     }
 
     @Test
@@ -162,7 +173,8 @@ class PlanTest {
 
     @Test
     void editors_areMeasuredOnlyOnRequest() throws BenchException {
-        assertEquals(List.of(Probe.EDITORS), plan("--editors").probes());
+        assertEquals(List.of(Probe.EDITORS, Probe.KEYSTROKES), plan("--editors").probes());
+        assertEquals(List.of(Probe.KEYSTROKES), plan("--editors", "--only", "keystrokes").probes());
         assertFalse(plan().probes().contains(Probe.EDITORS));
     }
 

@@ -4,7 +4,10 @@ package org.crdt4j.benchmarks.editors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -27,7 +30,11 @@ final class EditorsProbeTest {
         } catch (IOException missing) {
             abort("There is no npm here: the benchmark of editors was NOT tested.");
         }
-        Results results = new Results(EditorsProbe.measure(directory, new EditorsProbe.Sizes(20, 30, 10, 0, 1, 3)));
+        JsonArray entries = EditorsProbe.measure(directory, new EditorsProbe.Sizes(20, 30, 10, 0, 1));
+        Path keystrokes = directory.resolve("keystrokes.json");
+        KeystrokesProbe.measure(directory, new KeystrokesProbe.Counts(3, 3, 3, 3, 3), keystrokes);
+        entries.addAll(JsonParser.parseString(Files.readString(keystrokes)).getAsJsonArray());
+        Results results = new Results(entries);
         assertEquals(
                 Map.of(
                         Measure.EDITORS_HEAP,
