@@ -84,8 +84,17 @@ final class JettyWire implements FrameHandler, Wire {
 
     @Override
     public void write(byte[] message) {
+        write(message, /* mayWait= */ false);
+    }
+
+    @Override
+    public void writeWithNext(byte[] message) {
+        write(message, /* mayWait= */ true);
+    }
+
+    private void write(byte[] message, boolean mayWait) {
         writing = true;
-        socket().sendFrame(new Frame(OpCode.BINARY, ByteBuffer.wrap(message)), whenWritten, false);
+        socket().sendFrame(new Frame(OpCode.BINARY, ByteBuffer.wrap(message)), whenWritten, mayWait);
     }
 
     private void written() {

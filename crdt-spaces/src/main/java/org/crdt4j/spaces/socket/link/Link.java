@@ -52,6 +52,10 @@ public final class Link implements SocketConnection {
 
     /* the size of the message that the wire is writing; -1 if there is none */
     private int inFlight = -1;
+
+    /* whether a thread is within sendTogether, so that writing waits for its last message */
+    private boolean isCollecting;
+
     private boolean endsWhenWritten;
     private boolean isEnded;
     private int secondsWriting;
@@ -108,6 +112,20 @@ public final class Link implements SocketConnection {
         }
     }
 
+    /* If calls overlap, the first one that ends lets writing go on. */
+    @Override
+    public void sendTogether(Runnable sending) {
+        queue.execute(() -> isCollecting = true);
+        try {
+            sending.run();
+        } finally {
+            queue.execute(() -> {
+                isCollecting = false;
+                writeNext();
+            });
+        }
+    }
+
     private void add(byte[] message) {
         if (unwrittenBytes > MAX_QUEUED_BYTES) {
             end(TRY_LATER, "the client reads too slowly");
@@ -137,7 +155,7 @@ public final class Link implements SocketConnection {
     }
 
     private void writeNext() {
-        if (inFlight >= 0) {
+        if (inFlight >= 0 || isCollecting) {
             return;
         }
         byte[] next = unwritten.poll();
@@ -145,7 +163,11 @@ public final class Link implements SocketConnection {
             inFlight = next.length;
             unwrittenBytes -= next.length;
             try {
-                wire.write(next);
+                if (unwritten.isEmpty()) {
+                    wire.write(next);
+                } else {
+                    wire.writeWithNext(next);
+                }
             } catch (RuntimeException closedMeanwhile) {
                 Links.LOG.log(Level.DEBUG, "a socket is closed because it cannot be written", closedMeanwhile);
                 lost();

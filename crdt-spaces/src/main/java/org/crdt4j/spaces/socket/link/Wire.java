@@ -9,6 +9,11 @@ public interface Wire {
     /** Begins to write a message, without blocking. It is not called again before {@link Link#written}. */
     void write(byte[] message);
 
+    /** Like {@link #write}, when another message follows. The wire may keep this one in a bounded buffer, and write both in one call. */
+    default void writeWithNext(byte[] message) {
+        write(message);
+    }
+
     /** Sends a ping. It may block. */
     void ping() throws IOException;
 

@@ -28,6 +28,7 @@ final class LinkTest {
 
     private final class Client implements Wire {
         final List<String> saw = new ArrayList<>();
+        final List<Integer> keptBack = new ArrayList<>();
         final Link link = links.link(this);
 
         Client(String name) {
@@ -37,6 +38,12 @@ final class LinkTest {
         @Override
         public void write(byte[] message) {
             saw.add(message.length + " bytes");
+        }
+
+        @Override
+        public void writeWithNext(byte[] message) {
+            keptBack.add(message.length);
+            write(message);
         }
 
         @Override
@@ -142,6 +149,22 @@ final class LinkTest {
         pass(0);
         assertEquals(List.of("1 bytes", "2 bytes", "close 4403"), ann.saw);
         assertEquals(List.of("ann closed"), sessions);
+    }
+
+    @Test
+    void ofMessagesThatAreSentTogether_theWireMayKeepBackAllButTheLast() {
+        Client ann = new Client("ann");
+        ann.link.sendTogether(() -> {
+            ann.link.send(new byte[1]);
+            ann.link.send(new byte[2]);
+            ann.link.close(4403, "no");
+            assertEquals(List.of(), ann.saw);
+        });
+        ann.link.written();
+        ann.link.written();
+        pass(0);
+        assertEquals(List.of("1 bytes", "2 bytes", "close 4403"), ann.saw);
+        assertEquals(List.of(1), ann.keptBack);
     }
 
     @Test

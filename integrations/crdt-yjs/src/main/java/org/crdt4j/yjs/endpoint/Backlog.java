@@ -32,9 +32,13 @@ final class Backlog {
         clocks = all;
     }
 
+    /* A state that has waited for a commit comes from another thread, so a newer one may have overtaken it. */
     void addPresence(Map<Long, ClientState> states) {
         states.forEach((client, state) -> {
-            if (state.isGone() && presence.size() >= MAX_WITH_DEPARTURES) {
+            ClientState known = presence.get(client);
+            if (known != null && known.isNewerThan(state)) {
+                return;
+            } else if (state.isGone() && presence.size() >= MAX_WITH_DEPARTURES) {
                 presence.remove(client);
             } else {
                 presence.put(client, state);

@@ -225,6 +225,11 @@ final class DocumentConnection implements YConnection {
     }
 
     @Override
+    public void sendTogether(Runnable sending) {
+        channel.sendTogether(sending);
+    }
+
+    @Override
     public boolean isReady() {
         return channel.isReady();
     }

@@ -247,6 +247,11 @@ final class EditorSocket implements QueuedSession {
         }
 
         @Override
+        public void sendTogether(Runnable sending) {
+            connection.sendTogether(sending);
+        }
+
+        @Override
         public boolean isReady() {
             return EditorSocket.isReady(connection);
         }

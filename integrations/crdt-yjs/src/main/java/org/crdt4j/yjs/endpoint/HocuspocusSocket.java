@@ -276,6 +276,11 @@ final class HocuspocusSocket {
         }
 
         @Override
+        public void sendTogether(Runnable sending) {
+            connection.sendTogether(sending);
+        }
+
+        @Override
         public boolean isReady() {
             return EditorSocket.isReady(connection);
         }

@@ -30,6 +30,7 @@ final class Room {
     final Renewals renewals;
     final List<YSession> sessions = new CopyOnWriteArrayList<>();
     private final Outbox outbox;
+    private final WaitingPresence waitingPresence = new WaitingPresence();
     private final Runnable forget;
     private final Subscription changes;
     private final Subscription others;
@@ -115,7 +116,18 @@ final class Room {
         } else if (closeCode == 0) {
             byte[] message = Messages.sync(Messages.UPDATE, change.update());
             Map<Long, Integer> clocks = change.clocks();
-            afterStoring(message.length, () -> sessions.forEach(session -> session.sender.sendUpdate(message, clocks)));
+            waitingPresence.updateWaits();
+            afterStoring(message.length, () -> sendStored(message, clocks));
+        }
+    }
+
+    private void sendStored(byte[] update, Map<Long, Integer> clocks) {
+        Map<Long, ClientState> states = waitingPresence.updateIsStored();
+        if (states.isEmpty()) {
+            sessions.forEach(session -> session.sender.sendUpdate(update, clocks));
+        } else {
+            byte[] presence = Messages.presence(states);
+            sessions.forEach(session -> session.sender.sendUpdateAndPresence(update, clocks, presence, states));
         }
     }
 
@@ -183,6 +195,12 @@ final class Room {
     }
 
     private void sendToBrowsers(Map<Long, ClientState> news) {
+        if (!waitingPresence.keep(news)) {
+            sendAtOnce(news);
+        }
+    }
+
+    private void sendAtOnce(Map<Long, ClientState> news) {
         if (!news.isEmpty()) {
             byte[] message = Messages.presence(news);
             sessions.forEach(session -> session.sender.sendPresence(message, news));
@@ -201,6 +219,7 @@ final class Room {
             end(code);
         } else {
             long now = rooms.nanoTime.getAsLong();
+            sendAtOnce(waitingPresence.takeAll()); // cursors go on moving while the store is slow
             sessions.forEach(session -> session.sender.tick(now));
             try {
                 backend.resume();

@@ -111,17 +111,27 @@ final class Sender {
 
     /** Sends a stored update that begins at these clocks, or notes that the browser lacks it. */
     void sendUpdate(byte[] message, Map<Long, Integer> clocks) {
-        execute(() -> {
-            mayHaveRoom = true;
-            if (!isAdmitted || endsWith(message, ownUpdate)) {
-                return;
-            } else if (backlog == null && isReady()) {
-                write(message);
-            } else {
-                backlog().addChange(clocks);
-                catchUp(false);
-            }
-        });
+        execute(() -> writeUpdate(message, clocks));
+    }
+
+    /** Does the work of {@link #sendUpdate} and of {@link #sendPresence} with one write to the socket. */
+    void sendUpdateAndPresence(byte[] update, Map<Long, Integer> clocks, byte[] presence, Map<Long, ClientState> states) {
+        execute(() -> connection.sendTogether(() -> {
+            writeUpdate(update, clocks);
+            writePresence(presence, states);
+        }));
+    }
+
+    private void writeUpdate(byte[] message, Map<Long, Integer> clocks) {
+        mayHaveRoom = true;
+        if (!isAdmitted || endsWith(message, ownUpdate)) {
+            return;
+        } else if (backlog == null && isReady()) {
+            write(message);
+        } else {
+            backlog().addChange(clocks);
+            catchUp(false);
+        }
     }
 
     private static boolean endsWith(byte[] message, byte @Nullable [] update) {
@@ -133,14 +143,16 @@ final class Sender {
 
     /** Sends the message with these awareness states, or notes that the browser lacks them. */
     void sendPresence(byte[] message, Map<Long, ClientState> states) {
-        execute(() -> {
-            if (backlog == null && isReady()) {
-                write(message);
-            } else {
-                backlog().addPresence(states);
-                catchUp(false);
-            }
-        });
+        execute(() -> writePresence(message, states));
+    }
+
+    private void writePresence(byte[] message, Map<Long, ClientState> states) {
+        if (backlog == null && isReady()) {
+            write(message);
+        } else {
+            backlog().addPresence(states);
+            catchUp(false);
+        }
     }
 
     /** Acknowledges stored updates. A provider then counts as synchronised, so this waits for the answer to its state vector. */

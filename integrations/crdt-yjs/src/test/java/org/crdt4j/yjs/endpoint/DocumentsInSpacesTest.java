@@ -85,6 +85,37 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
+    void cursorAfterAKeystroke_isSentTogetherWithIt() {
+        Page ann = open(dublin, "ann");
+        Page bob = open(dublin, "bob");
+        Line.Held commit = first.line().holdBefore("append");
+        ann.type("Hello");
+        commit.awaitArrival();
+        ann.say(7, 1, "4");
+        ann.say(7, 2, "5");
+        commit.resume();
+        until(() -> !bob.groups.isEmpty()); // without a tick, which would send the cursor alone
+        assertEquals(List.of(2), List.copyOf(bob.groups));
+        assertEquals("Hello", bob.read().text());
+        assertEquals(Map.of(7L, "5"), bob.present);
+    }
+
+    @Test
+    void cursorsAndDepartures_arriveWhileTheStoreDoesNotAnswer() {
+        Page ann = open(dublin, "ann");
+        Page bob = open(dublin, "bob");
+        Line.Held commit = first.line().holdBefore("append");
+        ann.type("Hello");
+        commit.awaitArrival();
+        ann.say(7, 1, "5");
+        bob.until(() -> bob.present.containsKey(7L));
+        ann.leave();
+        bob.until(bob.present::isEmpty);
+        assertEquals("", bob.text());
+        commit.resume();
+    }
+
+    @Test
     void slowLoad_synchronisesNobodyEarly_andHoldsUpNoOtherDocument() {
         Page ann = open(editors(processes.start()), "ann");
         ann.type("Hello");

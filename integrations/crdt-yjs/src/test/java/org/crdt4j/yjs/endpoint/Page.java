@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.faults.Line;
 import org.crdt4j.spaces.socket.Handshake;
@@ -33,8 +34,12 @@ final class Page implements SocketConnection {
     volatile int closeCode;
     volatile long queuedBytes;
 
+    /** For each call of {@link #sendTogether} that has ended, the number of its messages. */
+    final Queue<Integer> groups = new ConcurrentLinkedQueue<>();
+
     private final String name;
     private final List<byte[]> queued = new ArrayList<>();
+    private final AtomicInteger sent = new AtomicInteger();
     private boolean isOffline;
     private YEditors editors;
 
@@ -166,8 +171,16 @@ final class Page implements SocketConnection {
     @Override
     public void send(byte[] message) {
         if (closeCode == 0) {
+            sent.incrementAndGet();
             arrived.add(message);
         }
+    }
+
+    @Override
+    public void sendTogether(Runnable sending) {
+        int before = sent.get();
+        sending.run();
+        groups.add(sent.get() - before);
     }
 
     @Override
