@@ -161,7 +161,8 @@ public final class BenchCommand {
         Session session = new Session(request.jdk(), err);
         session.run(steps);
         for (Probe probe : probes) {
-            session.probe(probe, Map.of(Postgres.URL_VARIABLE, request.jdbc().orElse("")), repository.resolve(RAW_RESULTS));
+            session.probe(
+                    probe, Map.of(Postgres.URL_VARIABLE, request.jdbc().orElse("")), repository.resolve(RAW_RESULTS));
         }
         err.printf("done in %s%n", Durations.text(session.seconds()));
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);

@@ -203,7 +203,9 @@ record Request(
 
     /** Returns whether a part of the page was requested. */
     boolean wants(PagePart part) {
-        return only.isEmpty() ? part.isMeasuredByDefault() : selected().stream().anyMatch(part.title()::equalsIgnoreCase);
+        return only.isEmpty()
+                ? part.isMeasuredByDefault()
+                : selected().stream().anyMatch(part.title()::equalsIgnoreCase);
     }
 
     /** Returns whether a measure was requested. */

@@ -42,7 +42,8 @@ public final class EditorsProbe {
         int[] numbers = Stream.of(arguments).skip(1).mapToInt(Integer::parseInt).toArray();
         Sizes sizes = new Sizes(numbers[0], numbers[1], numbers[2], numbers[3], numbers[4]);
         try (WorkingDirectory directory = new WorkingDirectory()) {
-            Files.writeString(Path.of(arguments[0]), measure(directory.path, sizes).toString());
+            Files.writeString(
+                    Path.of(arguments[0]), measure(directory.path, sizes).toString());
         }
     }
 

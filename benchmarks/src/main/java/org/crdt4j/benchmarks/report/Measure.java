@@ -287,7 +287,12 @@ public enum Measure {
     EDITORS_MEDIAN(EDITORS, "editors", "an edit to another client, median", "editors-median"),
     EDITORS_P99(EDITORS, "editors", "an edit to another client, p99", "editors-p99", Target.timesBestPeer(1)),
 
-    EDITORS_KEYSTROKE(KEYSTROKES, "keystrokes", "processor time of a keystroke with N editors", "editors-keystroke", Target.timesBestPeer(1)),
+    EDITORS_KEYSTROKE(
+            KEYSTROKES,
+            "keystrokes",
+            "processor time of a keystroke with N editors",
+            "editors-keystroke",
+            Target.timesBestPeer(1)),
     EDITORS_COLD(KEYSTROKES, "keystrokes", "the same after a start", "editors-cold"),
 
     SIMULATED_MEDIAN(SIMULATED, "cluster", "a change is everywhere, median", "simulated-median"),

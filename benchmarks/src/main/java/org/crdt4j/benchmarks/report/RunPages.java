@@ -107,7 +107,13 @@ public final class RunPages {
     private static List<Section> tables(SuiteResult result) {
         return Stream.concat(
                         curves(result).stream(),
-                        Stream.of(Section.TEXT, Section.UPDATES, Section.OBJECTS, Section.STORAGE, Section.EDITORS, Section.KEYSTROKES))
+                        Stream.of(
+                                Section.TEXT,
+                                Section.UPDATES,
+                                Section.OBJECTS,
+                                Section.STORAGE,
+                                Section.EDITORS,
+                                Section.KEYSTROKES))
                 .toList();
     }
 

@@ -114,7 +114,10 @@ class PlanTest {
     @Test
     void keystrokes_areTheOnlyPartThatHasToBeNamed_andTakeAtMostFiveMinutes() throws BenchException {
         for (PagePart part : PagePart.values()) {
-            assertEquals(part != PagePart.KEYSTROKES, Request.parse(List.of("--page")).wants(part), part::title);
+            assertEquals(
+                    part != PagePart.KEYSTROKES,
+                    Request.parse(List.of("--page")).wants(part),
+                    part::title);
             assertTrue(Request.parse(List.of("--page", "--only", part.title())).wants(part), part::title);
         }
         assertTrue(Plan.seconds(List.of(), PagePart.KEYSTROKES.probes()) <= TEN_MINUTES / 2);
@@ -174,7 +177,9 @@ class PlanTest {
     @Test
     void editors_areMeasuredOnlyOnRequest() throws BenchException {
         assertEquals(List.of(Probe.EDITORS, Probe.KEYSTROKES), plan("--editors").probes());
-        assertEquals(List.of(Probe.KEYSTROKES), plan("--editors", "--only", "keystrokes").probes());
+        assertEquals(
+                List.of(Probe.KEYSTROKES),
+                plan("--editors", "--only", "keystrokes").probes());
         assertFalse(plan().probes().contains(Probe.EDITORS));
     }
 

@@ -115,7 +115,8 @@ final class Sender {
     }
 
     /** Does the work of {@link #sendUpdate} and of {@link #sendPresence} with one write to the socket. */
-    void sendUpdateAndPresence(byte[] update, Map<Long, Integer> clocks, byte[] presence, Map<Long, ClientState> states) {
+    void sendUpdateAndPresence(
+            byte[] update, Map<Long, Integer> clocks, byte[] presence, Map<Long, ClientState> states) {
         execute(() -> connection.sendTogether(() -> {
             writeUpdate(update, clocks);
             writePresence(presence, states);
