@@ -21,7 +21,7 @@ public final class FencedException extends Exception {
     }
 
     /**
-     * Returns true if the store was restored or replaced by a standby. It may then lack what it had confirmed, and nobody gets the identity
+     * Returns true if the store was restored or replaced by a standby. It may then lack what it had confirmed, and no process gets the identity
      * again; but if the lease had expired, another process may have had it before. Otherwise the identity has passed on.
      */
     public boolean restored() {

@@ -16,7 +16,7 @@ import org.crdt4j.yjs.YDocument;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the application for the content of documents that nobody has written, and initialises their spaces with it. Thread-safe.
+ * Asks the application for the content of documents that were never written, and initialises their spaces with it. Thread-safe.
  *
  * <p>The room of such a document opens at once, but synchronises no browser and takes no edit until that is done. So a hook that blocks or
  * fails keeps no thread of a socket, and closes no socket that other documents share.

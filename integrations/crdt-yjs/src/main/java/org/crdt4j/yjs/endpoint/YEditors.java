@@ -324,7 +324,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
          * Sets where a new document gets its content. The content is stored once, also if several processes open the document together. Each
          * of them may call the hook, so give it no other effects. Needs spaces.
          *
-         * @param hook gets the name and an empty draft when an editor opens a document that nobody has written. If it writes nothing, the
+         * @param hook gets the name and an empty draft when an editor opens a document that was never written. If it writes nothing, the
          *     document starts empty. If it throws, it is called again after a pause. Only the editors of that document wait for it
          */
         public Builder firstContent(BiConsumer<? super String, ? super YDocument> hook) {
