@@ -9,6 +9,8 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.upload.DotlessChanges;
 import org.crdt4j.replica.upload.Surroundings;
 
@@ -29,6 +31,7 @@ public record OwnChanges(
     public static final OwnChanges NONE =
             new OwnChanges(VersionVector.empty(), VersionVector.empty(), Set.of(), List.of(), List.of());
 
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
     private static final int PART_BYTES = 1 << 20;
 
     /**
@@ -53,6 +56,11 @@ public record OwnChanges(
             VersionVector seen = replica.state().received().complete(from);
             return replica.uploads().toKeep(seen, PART_BYTES, sources.log, () -> dotless(replica, seen, sources));
         } catch (CrdtException unreadable) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "{0}: the unsent changes cannot be separated from their objects, so the work that is set aside also has content of others: {1}",
+                    replica.name(),
+                    unreadable.getMessage());
             return replica.deltasSince(from);
         }
     }
@@ -77,8 +85,12 @@ public record OwnChanges(
             if (surroundings.hasCounters()) {
                 found.addAll(earlierCounts(surroundings, sources, isEarlier));
             }
-        } catch (CrdtException beyondALimit) {
-            // The changes must be kept in any case. They can still be sent, and show less.
+        } catch (CrdtException beyondALimit) { // the changes must be kept in any case
+            LOGGER.log(
+                    Level.WARNING,
+                    "{0}: the work that is set aside has all its changes, but reading it may omit edited items of lists and show the totals of counters: {1}",
+                    replica.name(),
+                    beyondALimit.getMessage());
         }
         return new OwnChanges(from, replica.version(), ReplicaLog.of(replica).objectsIn(messages), messages, found);
     }
@@ -113,7 +125,11 @@ public record OwnChanges(
         try {
             Reaction unused = ReplicaLog.of(replica).replayOne(message);
         } catch (CrdtException unreadable) {
-            // Only the counters of this message are affected, and they are then read with their totals.
+            LOGGER.log(
+                    Level.WARNING,
+                    "{0}: an earlier change cannot be read, so work that is set aside may show the totals of its counters: {1}",
+                    replica.name(),
+                    unreadable.getMessage());
         }
     }
 

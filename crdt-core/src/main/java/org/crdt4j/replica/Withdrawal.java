@@ -2,13 +2,16 @@
 package org.crdt4j.replica;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
@@ -62,23 +65,28 @@ public final class Withdrawal {
      * @param objects the names of the application's objects that it changes
      * @param bytes the size of its content
      * @param isTooLarge whether it has a value that no upload can take
+     * @param buildsOn the replicas whose events it may refer to in objects with repetitions. A server needs those events first
      */
     @InternalApi
-    public record Change(CausalContext events, Set<String> objects, long bytes, boolean isTooLarge) {}
+    public record Change(
+            CausalContext events, Set<String> objects, long bytes, boolean isTooLarge, Set<ReplicaId> buildsOn) {}
 
     /**
-     * Withdrawn changes as an event of a new identity, which can be uploaded at any later time.
+     * Withdrawn changes as the only push of a new identity, which can be uploaded at any later time. It is stored with the withdrawal.
      *
      * @param withdrawn the events that it repeats
      * @param from the events that a server needs before it
      * @param to that version with its own events
-     * @param opening the first event of that identity, which is empty. It is stored with the withdrawal, so that the push can never be taken
-     *     beside the changes that it repeats
      */
     @InternalApi
-    @SuppressWarnings("ArrayRecordComponent") // the arrays are neither copied nor compared
-    public record Repetition(
-            CausalContext withdrawn, VersionVector from, VersionVector to, byte[] opening, byte[] push) {}
+    @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
+    public record Repetition(CausalContext withdrawn, VersionVector from, VersionVector to, byte[] push) {
+
+        /** Returns the new identity. */
+        public ReplicaId identity() {
+            return CausalContext.of(to).minus(CausalContext.of(from)).origin(0);
+        }
+    }
 
     private final Replica replica;
     private final Withdrawing withdrawing;
@@ -100,11 +108,13 @@ public final class Withdrawal {
      * @param log all messages of the replica, with earlier replacements in their places
      * @param unsent the events that no server has stored
      * @param refused sets of unsent events
+     * @param areSentLater whether their changes are to be {@linkplain #repeat repeated}
      * @return empty if the log has some of the unsent events only as a part of a state
      */
-    public Optional<Plan> plan(List<byte[]> log, CausalContext unsent, List<CausalContext> refused) {
+    public Optional<Plan> plan(
+            List<byte[]> log, CausalContext unsent, List<CausalContext> refused, boolean areSentLater) {
         return withdrawing
-                .plan(log, unsent, refused)
+                .plan(log, unsent, refused, areSentLater)
                 .map(plan -> new Plan(
                         IntStream.range(0, refused.size())
                                 .mapToObj(index -> new Group(
@@ -117,46 +127,92 @@ public final class Withdrawal {
      * Returns the changes that a server lacks, in their order; none if some are known only as a state.
      *
      * @param maxBytes the size of the largest value that the server takes
+     * @param repeated the names of the objects that have repetitions which the server lacks
      * @param stored as for {@link ReplicaLog#upload}
      */
-    public List<Change> unsent(VersionVector seen, int maxBytes, Supplier<List<byte[]>> stored) {
-        ReplicaState state = replica.state();
+    public List<Change> unsent(VersionVector seen, int maxBytes, Set<String> repeated, Supplier<List<byte[]>> stored) {
         return ReplicaLog.of(replica)
-                .atomically(() -> seen.covers(state.version())
-                        ? List.of()
-                        : replica.uploads().knownPushes(state.received().complete(seen), stored).stream()
-                                .map(push -> changeOf(push, maxBytes))
-                                .toList());
+                .atomically(() -> pushesBeyond(seen, stored).stream()
+                        .map(push -> changeOf(push, maxBytes, repeated))
+                        .toList());
     }
 
-    private Change changeOf(Message.AnyPush push, int maxBytes) {
+    private List<Message.AnyPush> pushesBeyond(VersionVector seen, Supplier<List<byte[]>> stored) {
+        ReplicaState state = replica.state();
+        return seen.covers(state.version())
+                ? List.of()
+                : replica.uploads().knownPushes(state.received().complete(seen), stored);
+    }
+
+    private Change changeOf(Message.AnyPush push, int maxBytes, Set<String> repeated) {
         Set<String> objects = new HashSet<>();
+        Set<ReplicaId> buildsOn = new HashSet<>();
         long bytes = 0;
         for (Message.Part part : push.parts()) {
             objects.add(part.row().name());
             bytes += part.row().content().length;
+            if (repeated.contains(part.row().name())) {
+                buildsOn.addAll(withdrawing
+                        .originsIn(part.row())
+                        .orElseGet(() -> new HashSet<>(replica.version().origins())));
+            }
         }
         objects.remove(Withdrawing.EMPTY_NAME);
         CausalContext events = CausalContext.ofInterval(push.origin(), push.first(), push.last());
-        return new Change(events, objects, bytes, withdrawing.hasValueAbove(push, maxBytes));
+        return new Change(events, objects, bytes, withdrawing.hasValueAbove(push, maxBytes), buildsOn);
+    }
+
+    /** Returns the names of the objects that have changes beyond a version. */
+    public Set<String> changedSince(VersionVector seen) {
+        return ReplicaLog.of(replica).atomically(() -> {
+            Set<String> names = new HashSet<>();
+            replica.state().objects().changedSince(seen).forEach(entry -> names.add(entry.name()));
+            return names;
+        });
+    }
+
+    /**
+     * Returns the push that the identity of a {@link Repetition} has in the log now; empty if it is known only as a part of a state.
+     *
+     * @param stored as for {@link ReplicaLog#upload}
+     */
+    public Optional<byte[]> pushOf(ReplicaId identity, Supplier<List<byte[]>> stored) {
+        return ReplicaLog.of(replica).atomically(() -> {
+            Map<ReplicaId, Long> others = new HashMap<>();
+            replica.version().forEach(others::put);
+            others.remove(identity);
+            List<Message.AnyPush> pushes = pushesBeyond(VersionVector.copyOf(others), stored);
+            return pushes.size() == 1
+                    ? Optional.of(replica.state().codec().plain().encode(MessageFormat.INSTANCE, pushes.get(0)))
+                    : Optional.empty();
+        });
     }
 
     /** Whether the push of a {@link Repetition} has a value above some size. Takes no lock. */
     public boolean hasValueAbove(byte[] push, int maxBytes) {
-        return PushJoin.pushesIn(replica.state().codec().decode(MessageFormat.INSTANCE, push)).stream()
-                .anyMatch(each -> withdrawing.hasValueAbove(each, maxBytes));
+        return pushesIn(push).anyMatch(each -> withdrawing.hasValueAbove(each, maxBytes));
+    }
+
+    /** Whether the push of a {@link Repetition} was withdrawn in its turn. Takes no lock. */
+    public boolean isReplacement(byte[] push) {
+        return pushesIn(push).allMatch(withdrawing::isReplacement);
+    }
+
+    private Stream<Message.AnyPush> pushesIn(byte[] message) {
+        return PushJoin.pushesIn(replica.state().codec().decode(MessageFormat.INSTANCE, message)).stream();
     }
 
     /**
      * Makes the changes of a plan again, one repetition for each object or for those that transactions connect. Changes nothing.
      *
+     * @param givenUp events of the plan that are not repeated
      * @param log all messages of the replica, with earlier replacements in their places
      * @param empty a new replica with the same settings, into which the log is read
      * @param identities supplies unused identities
-     * @return empty if a type cannot be given a value by new changes
+     * @return empty if a type cannot repeat its changes
      */
     public Optional<List<Repetition>> repeat(
-            Plan plan, List<byte[]> log, Replica empty, Supplier<ReplicaId> identities) {
+            Plan plan, CausalContext givenUp, List<byte[]> log, Replica empty, Supplier<ReplicaId> identities) {
         return ReplicaLog.of(replica).atomically(() -> {
             replay(log, plan.replacements(), empty);
             if (!replica.version().covers(empty.version())) {
@@ -166,10 +222,9 @@ public final class Withdrawal {
                     .flatMap(group -> group.pushes().stream())
                     .toList();
             try {
-                return Optional.of(new Repeating(replica.state(), empty.state())
+                return Optional.of(new Repeating(replica.state(), empty.state(), givenUp)
                         .repeat(pushes, identities).stream()
-                                .map(each -> new Repetition(
-                                        each.withdrawn(), each.from(), each.to(), each.opening(), each.push()))
+                                .map(each -> new Repetition(each.withdrawn(), each.from(), each.to(), each.push()))
                                 .toList());
             } catch (Restoring.Impossible | LimitExceededException cannotBeRepeated) {
                 return Optional.empty();

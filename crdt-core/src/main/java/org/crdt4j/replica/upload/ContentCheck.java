@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.PnCounter;
@@ -57,11 +58,8 @@ final class ContentCheck {
 
     <T extends Crdt<D, C>, D extends Delta<D>, C> void check(
             ObjectEntry<T, D, C> entry, ReplicaId author, Message.Part part) {
-        WireFormat<D> format = new RemovalWatch<>(entry.type().format(), (origin, event) -> {
-            if (entry instanceof DottedEntry<?, ?, ?>) {
-                checkKnown(origin, event);
-            }
-        });
+        DotConsumer removals = entry instanceof DottedEntry<?, ?, ?> ? this::checkKnown : (origin, event) -> {};
+        WireFormat<D> format = new EventWatch<>(entry.type().format(), removals, origin -> {}, dot -> dot);
         D delta = FutureTimes.decode(
                         entry,
                         state.settings().clock().latestAcceptable(),

@@ -12,7 +12,10 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -24,6 +27,8 @@ import org.crdt4j.replica.unreadable.KnownTypes;
  * does not tell who has added what, so a client keeps these deltas when its unsent changes go into a snapshot. Not thread-safe.
  */
 public final class DotlessChanges {
+
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     private final Codec codec;
     private final KnownTypes types;
@@ -84,6 +89,11 @@ public final class DotlessChanges {
             return List.of(
                     ObjectDelta.ofAll(rows, types.find(key.type()), codec).encode(codec));
         } catch (CrdtException notJoinable) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "the unsent changes of object ''{0}'' cannot be joined, so work that is set aside would have the whole object: {1}",
+                    PrintableText.escape(key.name()),
+                    notJoinable.getMessage());
             return List.of();
         }
     }

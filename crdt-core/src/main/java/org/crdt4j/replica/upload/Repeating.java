@@ -2,15 +2,16 @@
 package org.crdt4j.replica.upload;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -29,15 +30,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes withdrawn changes again, so that a client can send them later. Their event numbers are used up. So a new identity changes the objects
- * from their values without these changes to their values with them. Its event is concurrent with all that follows the withdrawal.
+ * from their values without these changes to their values with them. Each identity makes one push.
  *
  * <p>Used under the lock of the replica. It changes no object.
  */
 public final class Repeating {
 
     /** The changes of one object, or of several that transactions have changed together. */
-    @SuppressWarnings("ArrayRecordComponent") // the arrays are neither copied nor compared
-    public record Result(CausalContext withdrawn, VersionVector from, VersionVector to, byte[] opening, byte[] push) {}
+    @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
+    public record Result(CausalContext withdrawn, VersionVector from, VersionVector to, byte[] push) {}
 
     private static final class Group {
         final Set<Effect.Key> objects = new LinkedHashSet<>();
@@ -46,12 +47,20 @@ public final class Repeating {
 
     private final ReplicaState with;
     private final ReplicaState without;
+    private final CausalContext givenUp;
     private final Codec codec;
+    private final Map<Effect.Key, List<Message.Row>> rows = new HashMap<>();
+    private final Set<Effect.Key> partlyGivenUp = new HashSet<>();
 
-    /** Takes a replica with the changes, and one that has the same events without their content. */
-    public Repeating(ReplicaState with, ReplicaState without) {
+    /**
+     * Takes a replica with the changes, and one that has the same events without their content.
+     *
+     * @param givenUp withdrawn events that are not repeated
+     */
+    public Repeating(ReplicaState with, ReplicaState without, CausalContext givenUp) {
         this.with = with;
         this.without = without;
+        this.givenUp = givenUp;
         codec = with.codec();
     }
 
@@ -59,29 +68,24 @@ public final class Repeating {
      * Repeats the changes of some pushes. Those that have no effect any more get no result.
      *
      * @param identities supplies an unused identity for each result
-     * @throws Restoring.Impossible if a type cannot be given a value by new changes
+     * @throws Restoring.Impossible if a type cannot repeat its changes
      */
     public List<Result> repeat(List<byte[]> pushes, Supplier<ReplicaId> identities) {
         List<Result> results = new ArrayList<>();
         for (Group group : groupsOf(pushes)) {
             ReplicaId identity = identities.get();
             CausalContext withdrawn = group.events.snapshot();
-            VersionVector from = VersionVector.empty().with(identity, 1);
+            VersionVector from = VersionVector.empty();
             List<Message.Part> parts = new ArrayList<>();
-            long last = 1;
+            long last = 0;
             for (Effect.Key key : group.objects) {
                 ObjectEntry<?, ?, ?> earlier = without.objects().get(key.name(), key.type());
                 from = earlier == null ? from : from.join(earlier.clock().vector());
-                last = addPart(with.objects().get(key.name(), key.type()), withdrawn, new Dot(identity, last), parts);
+                last = addPart(with.objects().get(key.name(), key.type()), withdrawn, identity, last, parts);
             }
             if (!parts.isEmpty()) {
-                Message.Push opening = new Message.Push(identity, 1, 1, 0, Withdrawing.emptyRow(codec));
-                results.add(new Result(
-                        withdrawn,
-                        from,
-                        from.with(identity, last),
-                        Uploads.message(List.of(opening), codec),
-                        Uploads.message(List.of(PushJoin.push(identity, 2, parts)), codec)));
+                byte[] push = Uploads.message(List.of(PushJoin.push(identity, 1, parts)), codec);
+                results.add(new Result(withdrawn, from, from.with(identity, last), push));
             }
         }
         return results;
@@ -91,64 +95,65 @@ public final class Repeating {
         Map<Effect.Key, Group> byObject = new LinkedHashMap<>();
         for (byte[] message : messages) {
             for (Message.AnyPush push : PushJoin.pushesIn(codec.decode(MessageFormat.INSTANCE, message))) {
-                List<Effect.Key> keys = push.parts().stream()
-                        .map(part -> Effect.Key.of(part.row()))
-                        .toList();
-                Group group = byObject.computeIfAbsent(keys.get(0), key -> new Group());
-                group.events.addInterval(push.origin(), push.first(), push.last());
-                group.objects.addAll(keys);
-                for (Effect.Key key : keys) {
-                    Group other = byObject.put(key, group);
-                    if (other != null && other != group) {
-                        group.objects.addAll(other.objects);
-                        group.events.addAll(other.events.snapshot());
-                        other.objects.forEach(each -> byObject.put(each, group));
-                    }
+                if (givenUp.covers(push.origin(), push.last())) {
+                    push.parts().forEach(part -> partlyGivenUp.add(Effect.Key.of(part.row())));
+                } else {
+                    add(push, byObject);
                 }
             }
         }
         return new LinkedHashSet<>(byObject.values());
     }
 
-    /* adds the change of one object, whose events follow a given one, and returns the last number that is used */
+    private void add(Message.AnyPush push, Map<Effect.Key, Group> byObject) {
+        Group group = byObject.computeIfAbsent(Effect.Key.of(push.parts().get(0).row()), key -> new Group());
+        group.events.addInterval(push.origin(), push.first(), push.last());
+        for (Message.Part part : push.parts()) {
+            Effect.Key key = Effect.Key.of(part.row());
+            rows.computeIfAbsent(key, any -> new ArrayList<>()).add(part.row());
+            group.objects.add(key);
+            Group other = byObject.put(key, group);
+            if (other != null && other != group) {
+                group.objects.addAll(other.objects);
+                group.events.addAll(other.events.snapshot());
+                other.objects.forEach(each -> byObject.put(each, group));
+            }
+        }
+    }
+
+    /* adds the change of one object, whose events follow a given number, and returns the last number that is used */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> long addPart(
-            @Nullable ObjectEntry<T, D, C> live, CausalContext withdrawn, Dot previous, List<Message.Part> parts) {
-        if (live == null || !live.isReadable() || live.operations().isPresent()) {
+            @Nullable ObjectEntry<T, D, C> live,
+            CausalContext withdrawn,
+            ReplicaId identity,
+            long previous,
+            List<Message.Part> parts) {
+        if (live == null || !live.isReadable()) {
             throw new Restoring.Impossible();
         }
         CrdtType<T, D, C> type = live.type();
-        ObjectEntry<?, ?, ?> entry = without.objects().get(live.name(), type.name());
+        Effect.Key key = new Effect.Key(live.name(), type.name());
+        ObjectEntry<?, ?, ?> entry = without.objects().get(key.name(), key.type());
         D earlier = entry == null ? type.bottom() : entry.as(type).hold(Crdt::state);
-        ReplicaId identity = previous.replica();
-        T wanted = type.create(contextOf(identity));
-        wanted.join(valuesOf(earlier, withdrawn, type));
-        wanted.join(live.hold(Crdt::state));
         ReplicaContext context = contextOf(identity);
-        context.context().addInterval(identity, 1, previous.counter());
-        T copy = type.create(context);
-        copy.join(earlier);
-        D delta = copy.inOneDelta(() -> Restoring.restore(copy, wanted));
-        if (delta.isBottom()) {
-            return previous.counter();
+        if (previous > 0) {
+            context.context().addInterval(identity, 1, previous);
         }
-        long last = Math.max(context.context().max(identity), previous.counter() + 1);
+        RepeatedDelta<T, D, C> repeated = new RepeatedDelta<>(type, earlier, context, contextOf(identity));
+        D delta = earlier instanceof Causal<?>
+                ? repeated.ofState(live.hold(Crdt::state), withdrawn, givenUp)
+                : repeated.ofDeltas(
+                        Objects.requireNonNull(rows.get(key)), withdrawn, !partlyGivenUp.contains(key), codec);
+        if (delta.isBottom()) {
+            return previous;
+        }
+        long last = Math.max(context.context().max(identity), previous + 1);
         parts.add(new Message.Part(
-                1, last, Message.Row.ofDelta(live.name(), type, codec.plain().encode(type.format(), delta))));
+                0, last, Message.Row.ofDelta(live.name(), type, codec.plain().encode(type.format(), delta))));
         return last;
     }
 
     private ReplicaContext contextOf(ReplicaId identity) {
         return ReplicaContext.of(identity, with.settings().clock(), () -> 0);
-    }
-
-    /* An array is equal only to itself. So both copies must share the values that they have in common, or these would be written again. */
-    @SuppressWarnings({"unchecked", "rawtypes"}) // the store is a part of the state's store
-    private static <D extends Delta<D>> D valuesOf(D state, CausalContext leftOut, CrdtType<?, D, ?> type) {
-        if (!(state instanceof Causal<?> causal)) {
-            return type.bottom();
-        }
-        DotStore<?> kept =
-                causal.store().within(CausalContext.of(causal.store()).minus(leftOut));
-        return (D) new Causal(kept, CausalContext.of(kept));
     }
 }

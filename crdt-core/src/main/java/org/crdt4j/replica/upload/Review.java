@@ -101,8 +101,9 @@ public final class Review {
     }
 
     private void askAbout(Effect push, Judge judge) {
-        List<Group> needed =
-                refused.stream().filter(group -> push.dependsOn(group.effect)).toList();
+        List<Group> needed = refused.stream()
+                .filter(group -> push.dependsOn(group.effect, false))
+                .toList();
         int place = needed.isEmpty() ? refused.size() : refused.indexOf(needed.get(0));
         refused.removeAll(needed);
         Effect effect = Effect.ofAll(Stream.concat(needed.stream().map(Group::effect), Stream.of(push))

@@ -14,8 +14,11 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -27,6 +30,8 @@ import org.crdt4j.replica.unreadable.KnownTypes;
  * {@link OwnPart} makes. An object that cannot be decoded here gets none. Not thread-safe.
  */
 public final class Surroundings {
+
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     /* No replica has these identities. Earlier totals are stored as pushes of the first. Each outline is a push of one of the others. */
     private static final long NOBODY = 0x6372_6474_346A_0002L;
@@ -69,8 +74,12 @@ public final class Surroundings {
         rows.forEach((key, ofObject) -> {
             try {
                 joined.put(key, ObjectDelta.ofAll(ofObject, types.find(key.type()), codec));
-            } catch (CrdtException unreadable) {
-                // Its rows stay as they are.
+            } catch (CrdtException unreadable) { // its rows stay as they are
+                LOGGER.log(
+                        Level.WARNING,
+                        "the unsent changes of object ''{0}'' cannot be decoded, so work that is set aside has them, but may not show them: {1}",
+                        PrintableText.escape(key.name()),
+                        unreadable.getMessage());
             }
         });
         return joined;

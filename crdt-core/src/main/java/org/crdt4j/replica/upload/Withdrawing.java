@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -61,9 +62,11 @@ public final class Withdrawing {
      * @param log all messages of the replica
      * @param unsent the events that no server has stored
      * @param refused sets of unsent events
+     * @param areSentLater whether their changes are to be {@linkplain Repeating repeated}
      * @return empty if the log has some of the unsent events only as a part of a state
      */
-    public Optional<Plan> plan(List<byte[]> log, CausalContext unsent, List<CausalContext> refused) {
+    public Optional<Plan> plan(
+            List<byte[]> log, CausalContext unsent, List<CausalContext> refused, boolean areSentLater) {
         List<Effect> pushes = unsentPushes(log, unsent);
         if (pushes.isEmpty()) {
             return Optional.empty();
@@ -74,7 +77,7 @@ public final class Withdrawing {
         Map<Effect.Key, Integer> lastKept = new HashMap<>();
         for (int index = 0; index < pushes.size(); index++) {
             Effect push = pushes.get(index);
-            int group = groupOf(push, refused, joined);
+            int group = groupOf(push, refused, joined, areSentLater);
             if (group >= 0) {
                 groups.get(group).add(push);
                 joined.merge(group, push, Effect::join);
@@ -162,7 +165,8 @@ public final class Withdrawing {
         return !one.minus(other).equals(one);
     }
 
-    private static int groupOf(Effect push, List<CausalContext> refused, Map<Integer, Effect> groups) {
+    private static int groupOf(
+            Effect push, List<CausalContext> refused, Map<Integer, Effect> groups, boolean areSentLater) {
         Message.AnyPush only = push.pushes.get(0);
         if (push.deltas.keySet().equals(Set.of(EMPTY_OBJECT))) {
             return -1; // it was withdrawn before
@@ -173,7 +177,7 @@ public final class Withdrawing {
             }
         }
         for (Map.Entry<Integer, Effect> group : groups.entrySet()) {
-            if (push.dependsOn(group.getValue())) {
+            if (push.dependsOn(group.getValue(), areSentLater)) {
                 return group.getKey();
             }
         }
@@ -199,13 +203,31 @@ public final class Withdrawing {
         return PushJoin.push(push.origin(), push.first(), push.last(), parts);
     }
 
-    /** Returns the content of an event that changes nothing. */
-    static Message.Row emptyRow(Codec codec) {
+    /* the content of an event that changes nothing */
+    private static Message.Row emptyRow(Codec codec) {
         var type = EnableWinsFlag.type();
         return Message.Row.ofDelta(EMPTY_NAME, type, codec.plain().encode(type.format(), type.bottom()));
     }
 
-    /** Whether a push has a value above some size. Only types with dots can tell their values apart. */
+    /** Whether a push is only what a withdrawal has left. */
+    public boolean isReplacement(Message.AnyPush push) {
+        try {
+            return Effect.of(push, codec, types).hasOnlyPlaceholders();
+        } catch (IncompatibleTypeException ofAnotherVersion) {
+            return false;
+        }
+    }
+
+    /** Returns the replicas whose events the delta in a row names; empty if it cannot be read here. */
+    public Optional<Set<ReplicaId>> originsIn(Message.Row row) {
+        try {
+            return Optional.of(EventWatch.originsIn(types.find(row.type()).format(), row.content(), codec));
+        } catch (IncompatibleTypeException ofAnotherVersion) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a push has a value above some size. */
     public boolean hasValueAbove(Message.AnyPush push, int maxBytes) {
         try {
             return PushJoin.sizeOf(push) > maxBytes

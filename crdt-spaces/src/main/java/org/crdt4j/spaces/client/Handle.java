@@ -59,7 +59,7 @@ final class Handle implements SpaceSync {
         AtomicReference<CausalContext> made = new AtomicReference<>(CausalContext.empty());
         CompletableFuture<Void> sent = confirm(() -> made.set(eventsOf(changes)), true);
         return unlessRefused(sent, () -> {
-            CausalContext events = Objects.requireNonNull(made.get());
+            CausalContext events = track.heldBack.withoutRepetitions(Objects.requireNonNull(made.get()));
             SyncReason refusal = track.refused.reasonFor(events);
             return refusal == null ? track.heldBack.reasonFor(events) : refusal;
         });

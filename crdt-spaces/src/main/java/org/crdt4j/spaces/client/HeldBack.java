@@ -8,23 +8,24 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Withdrawal;
 import org.crdt4j.spaces.loaded.LoadedSpace;
-import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends what the server of one space could not take, once it can: work that {@link Obstacles} has held back, and initial content.
  *
- * <p>Work is uploaded without being put into its space, so an attempt that fails shows nothing to the user. If the server takes it, it comes
- * back with the answer. The client's queue owns this, except where a method says otherwise.
+ * <p>Both stay in their space, and each has an identity of its own, which the uploads of other changes leave out. An attempt is a part by
+ * itself, so its failure delays nothing else. The client's queue owns this, except where a method says otherwise.
  */
 final class HeldBack {
 
@@ -33,9 +34,15 @@ final class HeldBack {
 
     private record Refused(CausalContext events, Set<String> objects, SyncReason reason) {}
 
-    /* since the start of the client: initial content by its identity, and withdrawn events by the version to which their work leads */
+    /* since the start of the client: initial content by its identity, and withdrawn events by the identity that repeats them */
     private final Map<ReplicaId, Refused> initial = new ConcurrentHashMap<>();
-    private final Map<VersionVector, Refused> withdrawn = new ConcurrentHashMap<>();
+    private final Map<ReplicaId, Refused> withdrawn = new ConcurrentHashMap<>();
+
+    /* the identities of all repetitions since the start of the client */
+    private final Set<ReplicaId> repeaters = ConcurrentHashMap.newKeySet();
+
+    /* The identities of work that has lost its content. The server gets their empty events like any others. */
+    private final Set<ReplicaId> lost = new HashSet<>();
 
     /* what is not tried again before the next pause or connection */
     private final Set<String> waitingWork = new HashSet<>();
@@ -57,8 +64,48 @@ final class HeldBack {
         return initial.containsKey(change.events().origin(0));
     }
 
-    void withdrawn(Withdrawal.Repetition repetition, SyncReason reason) {
-        withdrawn.put(repetition.to(), new Refused(repetition.withdrawn(), Set.of(), reason));
+    /** Records the repetitions of a withdrawal, which may include work that was held back before. */
+    void withdrawn(Map<Withdrawal.Repetition, SyncReason> repetitions, List<Work> replaced) {
+        repetitions.forEach((repetition, reason) -> {
+            CausalContext events = repetition.withdrawn().origins().stream()
+                    .map(withdrawn::get)
+                    .filter(Objects::nonNull)
+                    .map(Refused::events)
+                    .reduce(repetition.withdrawn(), CausalContext::join);
+            repeaters.add(repetition.identity());
+            withdrawn.put(repetition.identity(), new Refused(events, Set.of(), reason));
+        });
+        replaced.forEach(work -> withdrawn.remove(work.identity()));
+    }
+
+    /** Returns some events without those of repetitions, which the client may make while the application makes a change. Thread-safe. */
+    CausalContext withoutRepetitions(CausalContext events) {
+        MutableCausalContext others = new MutableCausalContext();
+        events.forEachInterval((origin, first, last) -> {
+            if (!repeaters.contains(origin)) {
+                others.addInterval(origin, first, last);
+            }
+        });
+        return others.snapshot();
+    }
+
+    /** Records that the server will never get the content of some work. */
+    void lost(Work work, SyncReason reason) {
+        lost.add(work.identity());
+        withdrawn.computeIfPresent(work.identity(), (any, was) -> new Refused(was.events, was.objects, reason));
+    }
+
+    boolean isLost(Work work) {
+        return lost.contains(work.identity());
+    }
+
+    /** Ends the work that was set aside for good with some events, since it depends on a change that a rule has refused. */
+    void refusedWith(Client client, Track track, CausalContext events, SyncReason reason) {
+        List<Work> included = client.shelf.inSpace(track.space).stream()
+                .filter(work -> events.covers(work.events()))
+                .toList();
+        included.forEach(work -> lost(work, reason));
+        client.shelf.discard(included);
     }
 
     /** Returns why the server lacks the content of some of these events, or null. Thread-safe. */
@@ -102,45 +149,67 @@ final class HeldBack {
         return beyond;
     }
 
-    /** Returns the parts with the work that is due. Work that needs several messages returns to its space, whose uploads can divide it. */
-    List<byte[]> dueParts(Client client, Track track, LoadedSpace loaded) {
+    /**
+     * Returns the parts with the work that is due.
+     *
+     * @param leftOut the work that the upload of the other changes leaves out. Work that is due and needs several messages is removed from this
+     *     list, since only that upload can divide it
+     */
+    List<byte[]> dueParts(Client client, Track track, LoadedSpace loaded, VersionVector server, List<Work> leftOut) {
         byPart.clear();
+        VersionVector version = loaded.replica().version();
+        client.shelf.inSpace(track.space).stream()
+                .filter(work -> !version.covers(work.end()))
+                .forEach(work -> missing(client, work));
+        boolean isAllElseSent = Obstacles.beyond(server, leftOut).covers(version);
+        Withdrawal withdrawal = Withdrawal.of(loaded.replica());
+        int largest = UploadParts.largest(client);
         List<byte[]> parts = new ArrayList<>(0);
-        for (Work work : client.shelf.heldBack(track.space)) {
-            byte[] push = isDue(client, work, loaded.replica().version()) ? pushOf(client, work) : null;
-            if (push != null && push.length <= UploadParts.largest(client)) {
+        for (Work work : leftOut.stream().filter(this::isDue).toList()) {
+            byte[] push = withdrawal
+                    .pushOf(work.identity(), () -> client.spaces.storedMessages(track.space))
+                    .orElse(null);
+            if (push != null && push.length <= largest) {
                 byPart.put(push, work);
                 parts.add(push);
-            } else if (push != null) {
+            } else if (push != null || isAllElseSent) {
                 waitingWork.add(work.mark());
-                if (!Withdrawal.of(loaded.replica()).hasValueAbove(push, UploadParts.largest(client))) {
-                    track.edited();
-                    String unused = loaded.receive(List.of(push));
+                if (push == null || !withdrawal.hasValueAbove(push, largest)) {
+                    leftOut.remove(work);
                 }
             }
         }
         return parts;
     }
 
-    private boolean isDue(Client client, Work work, VersionVector version) {
-        if (waitingWork.contains(work.mark()) || version.covers(work.end())) {
-            return false;
-        } else if (version.covers(work.base())) {
-            return work.base().origins().stream().noneMatch(initial::containsKey);
+    private boolean isDue(Work work) {
+        return work.isHeldBack()
+                && !waitingWork.contains(work.mark())
+                && work.base().origins().stream().noneMatch(initial::containsKey);
+    }
+
+    private static boolean isRecent(Client client, Work work) {
+        Duration age = Duration.between(work.time(), client.device.time().instant());
+        return age.abs().compareTo(TIME_OF_A_WITHDRAWAL) < 0;
+    }
+
+    /** Whether another program has just held work back, which a version of the space does not have yet. */
+    boolean awaitsOtherProgram(Client client, Track track, VersionVector version) {
+        return client.shelf.heldBack(track.space).stream()
+                .anyMatch(work ->
+                        !version.covers(work.end()) && !repeaters.contains(work.identity()) && isRecent(client, work));
+    }
+
+    /* The withdrawal was never stored, or the space has left the device. Revoked work may bring the changes back. */
+    private static void missing(Client client, Work work) {
+        if (client.shelf.awaitsAccess(work.space()) || isRecent(client, work)) {
+            return;
         }
-        /* The space has left the device with events that the work builds on, or the withdrawal was never stored. */
-        if (client.shelf.awaitsAccess(work.space())
-                || client.device.time().instant().isBefore(work.time().plus(TIME_OF_A_WITHDRAWAL))) {
-            waitingWork.add(work.mark());
+        if (work.isDiscarded()) {
+            client.shelf.discard(List.of(work));
         } else {
             client.shelf.giveUp(work, Reasons.CANNOT_RETURN);
         }
-        return false;
-    }
-
-    private static byte @Nullable [] pushOf(Client client, Work work) {
-        byte[] changes = client.shelf.changesOf(work);
-        return changes == null ? null : Entries.unpack(changes).get(0);
     }
 
     /** Returns the work that a part of the present upload consists of; null if the part has changes of the space. */
@@ -158,11 +227,13 @@ final class HeldBack {
     void answered(Client client, Track track, VersionVector server) {
         initial.keySet().removeIf(identity -> server.get(identity) > 0);
         waitingInitial.retainAll(initial.keySet());
-        List<Work> taken = client.shelf.heldBack(track.space).stream()
-                .filter(work -> server.covers(work.end()))
+        List<Work> taken = client.shelf.inSpace(track.space).stream()
+                .filter(work -> CausalContext.of(server).covers(work.events()))
                 .toList();
         client.shelf.discard(taken);
-        withdrawn.keySet().removeIf(server::covers);
+        Set<ReplicaId> open = new HashSet<>(lost);
+        client.shelf.inSpace(track.space).forEach(work -> open.add(work.identity()));
+        withdrawn.keySet().removeIf(identity -> server.get(identity) > 0 && !open.contains(identity));
     }
 
     /** Makes everything due, since the server may be another one by now, or the application asks for it. */

@@ -58,7 +58,7 @@ final class RefusedChanges {
         isAsMade = hasChangesAsMade;
         VersionVector confirmed = track.cursor.signed().version();
         bringsBackOnly = !server.covers(confirmed)
-                && emptied.covers(CausalContext.of(version).minus(CausalContext.of(confirmed)));
+                && emptied.covers(CausalContext.of(version).minus(CausalContext.of(confirmed.join(server))));
     }
 
     /**
@@ -82,7 +82,7 @@ final class RefusedChanges {
                         track,
                         server,
                         found -> found.holdBack(named.get(0).events(), reason));
-        if (outcome == Obstacles.Outcome.ALONE || track.sendsState) {
+        if (outcome == Obstacles.Outcome.LEFT || track.sendsState) {
             track.refuse(reason);
         } else {
             track.sendsState = outcome == Obstacles.Outcome.INSEPARABLE;
@@ -168,7 +168,7 @@ final class RefusedChanges {
             return Outcome.NOT_OWN;
         }
         DeviceLog log = new DeviceLog(client.spaces.deviceStore(), loaded);
-        Withdrawal.Plan plan = log.plan(unsent, events).orElse(null);
+        Withdrawal.Plan plan = log.plan(unsent, events, false).orElse(null);
         if (plan == null) {
             return Outcome.NOT_SINGLY;
         } else if (!plan.groups().stream().map(Withdrawal.Group::events).allMatch(isOwn)
@@ -194,6 +194,7 @@ final class RefusedChanges {
         }
         log.withdraw(plan, client.spaces.settings());
         withdrawn.addAll(now);
+        now.forEach(each -> track.heldBack.refusedWith(client, track, each.events, each.reason));
         emptied = isAsMade ? emptied : unsent;
         return Outcome.WITHDRAWN;
     }

@@ -250,7 +250,10 @@ final class Round {
             track.refusal = null;
             track.dropUpload();
         } else if (work != null) {
-            workAnswered(work, answer);
+            if (!workAnswered(work, answer, server)) {
+                client.rounds.ended(this, true);
+                return;
+            }
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY && !track.wasTooEarly) {
             track.dropUpload(); // the next one has the server's time
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY) {
@@ -286,14 +289,18 @@ final class Round {
         client.rounds.ended(this, true);
     }
 
-    /* Work that the server has taken is gone by now. Only a rule refuses it for good. */
-    private void workAnswered(Work work, Frame.State answer) {
+    /* Work that the server has taken is gone by now. Only a rule refuses it for good. Returns false if the space had to leave the device. */
+    private boolean workAnswered(Work work, Frame.State answer, VersionVector server) {
         if (!named.isEmpty() && refusalIn(answer).kind() == SyncReason.Kind.RULE) {
-            client.shelf.giveUp(work, refusalIn(answer));
+            track.refused.isAsMade = true;
+            track.heldBack.lost(work, refusalIn(answer));
+            client.shelf.discard(List.of(work)); // it is set aside like any other change that a rule refuses
+            return track.refused.take(client, track, server, named, refusalIn(answer));
         } else if (client.shelf.of(track.space).contains(work)) {
             track.heldBack.notTaken(work);
         }
         partDone();
+        return true;
     }
 
     private void partStored(VersionVector server) {

@@ -109,6 +109,7 @@ final class Rounds {
                     && track.waiting.isEmpty()
                     && track.cursor.tag() != Frame.NO_TAG
                     && !client.shelf.awaitsAccess(track.space)
+                    && client.shelf.inSpace(track.space).isEmpty()
                     && track.heldBack.reason(client.shelf.of(track.space)) == null;
             track.isOutdated = !track.isUnchecked;
             (track.isUnchecked ? settled : due).add(track);

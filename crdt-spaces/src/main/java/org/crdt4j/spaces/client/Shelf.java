@@ -42,6 +42,7 @@ final class Shelf {
     private static final String CHANGES = "changes of ";
     private static final String SURROUNDINGS = "surroundings of ";
     private static final String REVOCATION = "revocation of ";
+    private static final String TURN = "last withdrawal";
     private static final int PAGE = 500;
 
     private final Client client;
@@ -79,7 +80,8 @@ final class Shelf {
 
     /** Synchronises the spaces whose work awaits access, and reports the number of all pieces. */
     void announce() {
-        client.overview.setAside(bySpace.values().stream().mapToInt(List::size).sum());
+        client.overview.setAside(
+                bySpace.keySet().stream().mapToInt(space -> of(space).size()).sum());
         for (String space : bySpace.keySet()) {
             if (awaitsAccess(space)) {
                 client.use(space);
@@ -102,7 +104,31 @@ final class Shelf {
 
     /** Returns the descriptions of the work of a space, oldest first. */
     List<Work> of(String space) {
-        return bySpace.getOrDefault(space, List.of());
+        List<Work> all = bySpace.getOrDefault(space, List.of());
+        return all.isEmpty()
+                ? all
+                : all.stream().filter(work -> !work.isDiscarded()).toList();
+    }
+
+    /** Returns the work whose changes are still in their space: what is held back, and what was discarded after that. */
+    List<Work> inSpace(String space) {
+        return inSpace(space, bySpace.getOrDefault(space, List.of()));
+    }
+
+    private static List<Work> inSpace(String space, List<Work> all) {
+        return all.stream()
+                .filter(work -> work.space().equals(space) && work.place() != Work.Place.ASIDE)
+                .toList();
+    }
+
+    /** Reads what another program has held back or discarded in a space. Returns whether there is any such change. */
+    boolean followOthers(String space) {
+        List<Work> all = stored();
+        boolean differs = !new HashSet<>(inSpace(space, all)).equals(new HashSet<>(inSpace(space)));
+        if (differs) {
+            show(all);
+        }
+        return differs;
     }
 
     boolean awaitsAccess(String space) {
@@ -118,6 +144,7 @@ final class Shelf {
     List<SetAsideWork> list() {
         Store unused = client.spaces.store(); // throws once the spaces are closed
         return stored().stream()
+                .filter(work -> !work.isDiscarded())
                 .<SetAsideWork>map(work -> new Entry(this, work))
                 .toList();
     }
@@ -125,14 +152,45 @@ final class Shelf {
     /** Stores changes of a space that the server does not have. A repeated call with the same key replaces the work. */
     void keep(String space, String key, SyncReason reason, int generation, OwnChanges changes) {
         Edit edit = new Edit();
-        edit.add(space, key, reason, generation, changes, false);
+        edit.add(space, key, reason, generation, changes, Work.Place.ASIDE);
         write(edit);
     }
 
-    /** Like {@link #keep}, for pieces of work that are {@linkplain Work#isHeldBack held back}, by their keys. */
-    void holdBack(String space, SyncReason reason, int generation, Map<String, OwnChanges> pieces) {
+    /** Work that is to be {@linkplain Work#isHeldBack held back}. */
+    record Piece(String key, SyncReason reason, OwnChanges changes) {}
+
+    /** Returns a value that changes whenever a program holds work back. */
+    byte @Nullable [] turn() {
+        return client.spaces.deviceStore().mark(Secrets.SPACE, TURN);
+    }
+
+    /**
+     * Like {@link #keep}, for pieces of work that are held back. They take the place of some earlier ones.
+     *
+     * @return false, with nothing changed, if the {@linkplain #turn turn} is over. Another program may have repeated the same changes
+     */
+    @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
+    boolean holdBack(byte @Nullable [] turn, String space, int generation, List<Piece> pieces, List<Work> replaced) {
         Edit edit = new Edit();
-        pieces.forEach((key, changes) -> edit.add(space, key, reason, generation, changes, true));
+        replaced.forEach(edit::remove);
+        pieces.forEach(each -> edit.add(space, each.key, each.reason, generation, each.changes, Work.Place.HELD_BACK));
+        edit.marks.put(
+                TURN,
+                new Output()
+                        .count(turn == null ? 1 : new Input(turn).count() + 1)
+                        .toBytes());
+        Store store = client.spaces.deviceStore();
+        boolean isWritten = store.mark(Secrets.SPACE, Secrets.generation(store), TURN, turn, edit.marks);
+        if (isWritten) {
+            show(edit);
+        }
+        return isWritten;
+    }
+
+    /** Stores another description of some work. */
+    void describe(Work work) {
+        Edit edit = new Edit();
+        edit.describe(work);
         write(edit);
     }
 
@@ -147,10 +205,16 @@ final class Shelf {
     @Nullable
     Edit replaceSpace(Track track, Store.Head head, VersionVector version, SyncReason reason, OwnChanges changes) {
         Edit edit = new Edit();
+        List<Work> all = stored();
+        /* The changes include what was held back. What was discarded must stay known as such if they can return. */
+        inSpace(track.space, all).stream()
+                .filter(work -> version.covers(work.end()))
+                .filter(work -> work.isHeldBack() || reason.kind() != SyncReason.Kind.NO_ACCESS)
+                .forEach(edit::remove);
         if (reason.kind() == SyncReason.Kind.RESET) { // the application gives up all that the server has not taken
-            stored().stream()
+            all.stream()
                     .filter(work -> work.space().equals(track.space) && (work.awaitsAccess() || work.isHeldBack()))
-                    .filter(work -> !(work.awaitsAccess() && version.covers(work.end())))
+                    .filter(work -> !version.covers(work.end()))
                     .forEach(work -> edit.describe(work.withReason(reason)));
         }
         /* The program may have ended after work had returned to the space, and before it was discarded. The changes then include it. */
@@ -163,7 +227,7 @@ final class Shelf {
                 reason,
                 track.cursor.signed().generation(),
                 changes,
-                false);
+                Work.Place.ASIDE);
         if (reason.kind() == SyncReason.Kind.NO_ACCESS) { // for other programs, which may have unstored changes
             Output generations = new Output()
                     .count(head.generation())
@@ -192,14 +256,14 @@ final class Shelf {
         private final List<Work> written = new ArrayList<>();
 
         private void add(
-                String space, String key, SyncReason reason, int generation, OwnChanges changes, boolean isHeldBack) {
+                String space, String key, SyncReason reason, int generation, OwnChanges changes, Work.Place place) {
             if (changes.objects().isEmpty()) {
                 return;
             }
             String mark = PREFIX + UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8));
             Instant now = client.device.time().instant().truncatedTo(ChronoUnit.MILLIS);
             describe(new Work(
-                    mark, space, reason, now, generation, changes.from(), changes.to(), changes.objects(), isHeldBack));
+                    mark, space, reason, now, generation, changes.from(), changes.to(), changes.objects(), place));
             marks.put(CHANGES + mark, Entries.pack(changes.messages()));
             marks.put(SURROUNDINGS + mark, Entries.pack(changes.surroundings()));
         }
@@ -231,11 +295,13 @@ final class Shelf {
         all.removeIf(work -> edit.marks.containsKey(work.mark()));
         for (Work work : edit.written) {
             all.add(work);
-            Client.LOGGER.log(
-                    Level.INFO,
-                    "unsent changes of space ''{0}'' were set aside: {1}",
-                    work.space(),
-                    work.reason().message());
+            if (!work.isDiscarded()) {
+                Client.LOGGER.log(
+                        Level.INFO,
+                        "unsent changes of space ''{0}'' were set aside: {1}",
+                        work.space(),
+                        work.reason().message());
+            }
         }
         show(all);
     }
@@ -250,16 +316,26 @@ final class Shelf {
 
     /** Discards the work of a space that this program or another one has held back. */
     void discardHeldBack(String space) {
-        discard(stored().stream()
-                .filter(work -> work.space().equals(space) && work.isHeldBack())
-                .toList());
+        discard(inSpace(space, stored()));
+    }
+
+    /* Only the server can tell whether it has taken an attempt, so work that is held back leaves its space with the next upload. */
+    private void discardForApplication(String mark) {
+        List<Work> all = stored();
+        show(all);
+        for (Work work : all) {
+            if (work.mark().equals(mark) && work.isHeldBack()) {
+                describe(work.in(Work.Place.DISCARDED));
+                client.edited(work.space());
+            } else if (work.mark().equals(mark) && !work.isDiscarded()) {
+                discard(List.of(work));
+            }
+        }
     }
 
     /** Keeps work with a reason for which it is never sent. */
     void giveUp(Work work, SyncReason reason) {
-        Edit edit = new Edit();
-        edit.describe(work.withReason(reason));
-        write(edit);
+        describe(work.withReason(reason));
     }
 
     /** Returns the stored changes of some work; null if it was discarded. */
@@ -306,9 +382,15 @@ final class Shelf {
         Store unused = client.spaces.store(); // throws once the spaces are closed
         byte[] changes = changesOf(work);
         byte[] surroundings = client.spaces.deviceStore().mark(Secrets.SPACE, SURROUNDINGS + work.mark());
-        if (changes == null || surroundings == null) {
-            throw new IllegalStateException("this work of space '" + work.space()
-                    + "' is no longer set aside: it was discarded, or has returned to its space");
+        byte[] description = client.spaces.deviceStore().mark(Secrets.SPACE, work.mark());
+        if (changes == null
+                || surroundings == null
+                || description == null
+                || Work.of(new Store.Mark(Secrets.SPACE, work.mark(), description))
+                        .isDiscarded()) {
+            throw new IllegalStateException(
+                    "this work of space '" + work.space()
+                            + "' is no longer set aside: it was discarded, has returned to its space, or has become a part of newer work");
         }
         Replica copy = client.spaces.settings().replica(work.space()).open();
         ReplicaLog log = ReplicaLog.of(copy);
@@ -353,7 +435,7 @@ final class Shelf {
         @Override
         public void discard() {
             shelf.client.call("discard", () -> {
-                shelf.discard(List.of(work));
+                shelf.discardForApplication(work.mark());
                 return true;
             });
         }

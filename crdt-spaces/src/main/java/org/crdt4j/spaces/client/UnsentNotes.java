@@ -49,7 +49,7 @@ final class UnsentNotes {
         byte[] before = store.mark(space, MARK);
         Map<String, byte @Nullable []> writes = new HashMap<>();
         writes.put(MARK, null);
-        if (track != null && track.hasUnsent()) {
+        if (track != null && (track.hasUnsent() || !client.shelf.inSpace(space).isEmpty())) {
             VersionVector atServer = track.cursor.signed().version();
             ReplicaBuilder settings = client.spaces.settings().replica(space);
             Output version = new Output();

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
@@ -53,32 +56,64 @@ final class UploadParts {
     private static boolean tryToPlan(Client client, Track track, LoadedSpace loaded, VersionVector server) {
         Obstacles obstacles = new Obstacles(client, track, loaded, server);
         VersionVector beyondWaiting = track.heldBack.beyondWaiting(server, obstacles.unsent);
+        List<Work> inTheWay = obstacles.inTheWay();
         List<Withdrawal.Change> tooLarge = obstacles.unsent.stream()
                 .filter(change ->
                         change.isTooLarge() && !CausalContext.of(beyondWaiting).covers(change.events()))
                 .toList();
-        if (!tooLarge.isEmpty()) {
-            SyncReason reason = tooLarge(client, tooLarge.get(0).bytes());
-            Obstacles.Outcome outcome = obstacles.holdBack(Obstacles.eventsOf(tooLarge), reason);
-            if (outcome == Obstacles.Outcome.ALONE) {
+        if (!inTheWay.isEmpty() || !tooLarge.isEmpty()) {
+            SyncReason reason = inTheWay.isEmpty()
+                    ? tooLarge(client, tooLarge.get(0).bytes())
+                    : inTheWay.get(0).reason();
+            Obstacles.Outcome outcome = inTheWay.isEmpty()
+                    ? obstacles.holdBack(Obstacles.eventsOf(tooLarge), reason)
+                    : obstacles.withdrawAgain(inTheWay);
+            if (outcome == Obstacles.Outcome.LEFT) {
                 track.refuse(reason);
                 return true;
             } else if (outcome == Obstacles.Outcome.HELD_BACK) {
                 return false;
             }
         }
-        List<byte[]> work = track.heldBack.dueParts(client, track, loaded); // first, since it may change the space
-        addChanges(client, track, loaded, beyondWaiting);
+        List<Work> leftOut = new ArrayList<>(obstacles.held);
+        leftOut.removeAll(inseparable(client, track, loaded, obstacles, Obstacles.beyond(beyondWaiting, leftOut)));
+        List<byte[]> work = track.heldBack.dueParts(client, track, loaded, server, leftOut);
+        addChanges(client, track, loaded, Obstacles.beyond(beyondWaiting, leftOut));
         track.parts.addAll(work);
         return true;
     }
 
-    private static void addChanges(Client client, Track track, LoadedSpace loaded, VersionVector from) {
-        int most = client.connection.maxMessageBytes();
-        int wholeBytes = most
+    /* Returns the held-back work without which the other changes cannot go up. The state of an object cannot leave any of its changes out. */
+    private static List<Work> inseparable(
+            Client client, Track track, LoadedSpace loaded, Obstacles obstacles, VersionVector from) {
+        if (obstacles.held.isEmpty()) {
+            return List.of();
+        }
+        Set<String> changed = Withdrawal.of(loaded.replica()).changedSince(from);
+        List<Work> touched = obstacles.held.stream()
+                .filter(work -> !Collections.disjoint(work.objects(), changed))
+                .toList();
+        boolean isState = !touched.isEmpty()
+                && (track.sendsState
+                        || ReplicaLog.of(loaded.replica())
+                                .uploadAsMade(
+                                        from,
+                                        PART_BYTES,
+                                        wholeBytes(client, loaded),
+                                        () -> client.spaces.storedMessages(track.space))
+                                .isEmpty());
+        return isState ? touched : touched.stream().filter(obstacles::isBuiltOn).toList();
+    }
+
+    private static int wholeBytes(Client client, LoadedSpace loaded) {
+        return client.connection.maxMessageBytes()
                 - FRAME_BYTES
                 - FRAME_BYTES_OF_A_WRITER * loaded.replica().version().size();
-        int partBytes = Math.min(PART_BYTES, most / 4);
+    }
+
+    private static void addChanges(Client client, Track track, LoadedSpace loaded, VersionVector from) {
+        int wholeBytes = wholeBytes(client, loaded);
+        int partBytes = Math.min(PART_BYTES, client.connection.maxMessageBytes() / 4);
         ReplicaLog log = ReplicaLog.of(loaded.replica());
         Supplier<List<byte[]>> stored = () -> client.spaces.storedMessages(track.space);
         if ((client.connection.supports(Capability.RULE) || track.sendsAsMade) && !track.sendsState) {

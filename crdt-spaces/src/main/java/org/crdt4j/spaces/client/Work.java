@@ -3,8 +3,11 @@ package org.crdt4j.spaces.client;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.protocol.Input;
@@ -20,7 +23,7 @@ import org.crdt4j.spaces.sync.SyncReason;
  * @param generation of the space at the server; -1 if the device has never had an answer
  * @param base the version on which the changes were made
  * @param end the version to which they lead
- * @param isHeldBack whether the client sends them by itself as soon as the server can take them
+ * @param place where they are
  */
 record Work(
         String mark,
@@ -31,9 +34,43 @@ record Work(
         VersionVector base,
         VersionVector end,
         Set<String> objects,
-        boolean isHeldBack) {
+        Place place) {
 
     private static final int FORMAT = 1;
+
+    /** Where the changes of some work are. */
+    enum Place {
+        /** They have left their space. */
+        ASIDE,
+        /** They are in their space, as the only push of their identity, which uploads leave out until the server can take it. */
+        HELD_BACK,
+        /** They were held back, and the application has discarded them. They leave their space once the server has said that it lacks them. */
+        DISCARDED
+    }
+
+    private static final List<Place> PLACES = List.of(Place.ASIDE, Place.HELD_BACK, Place.DISCARDED);
+
+    boolean isHeldBack() {
+        return place == Place.HELD_BACK;
+    }
+
+    boolean isDiscarded() {
+        return place == Place.DISCARDED;
+    }
+
+    /** Returns the events of the changes. */
+    CausalContext events() {
+        return CausalContext.of(end).minus(CausalContext.of(base));
+    }
+
+    /** Returns the identity that has made work which is or was held back. */
+    ReplicaId identity() {
+        return events().origin(0);
+    }
+
+    Work in(Place newPlace) {
+        return new Work(mark, space, reason, time, generation, base, end, objects, newPlace);
+    }
 
     /** Whether it is sent when the user may write to its space again. */
     boolean awaitsAccess() {
@@ -42,7 +79,7 @@ record Work(
 
     /** Returns this work as one that is not held back. */
     Work withReason(SyncReason newReason) {
-        return new Work(mark, space, newReason, time, generation, base, end, objects, false);
+        return new Work(mark, space, newReason, time, generation, base, end, objects, Place.ASIDE);
     }
 
     byte[] toBytes() {
@@ -52,7 +89,7 @@ record Work(
         VersionDiff.between(base, end).write(out);
         out.count(objects.size());
         objects.forEach(out::text);
-        return out.count(isHeldBack ? 1 : 0).toBytes();
+        return out.count(PLACES.indexOf(place)).toBytes();
     }
 
     static Work of(Store.Mark mark) {
@@ -87,6 +124,6 @@ record Work(
                 base,
                 end,
                 Collections.unmodifiableSet(objects),
-                in.count(1) == 1);
+                PLACES.get(in.count(PLACES.size() - 1)));
     }
 }

@@ -10,6 +10,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.Withdrawal;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.log.Entries;
@@ -66,15 +67,15 @@ public final class DeviceLog {
     }
 
     /** Finds the pushes of some refused events and of those that depend on them; empty if the log no longer has the unsent ones singly. */
-    public Optional<Withdrawal.Plan> plan(CausalContext unsent, List<CausalContext> refused) {
-        return withdrawal.plan(withdrawal.replacing(replacements).apply(asWritten()), unsent, refused);
+    public Optional<Withdrawal.Plan> plan(CausalContext unsent, List<CausalContext> refused, boolean areSentLater) {
+        return withdrawal.plan(withdrawal.replacing(replacements).apply(asWritten()), unsent, refused, areSentLater);
     }
 
-    /** Makes the changes of a plan again under new identities, and changes nothing. Empty if their types cannot do that. */
+    /** Makes the changes of a plan again under new identities, except those of some events, and changes nothing. Empty if their types cannot do that. */
     public Optional<List<Withdrawal.Repetition>> repeat(
-            Withdrawal.Plan plan, Settings settings, Supplier<ReplicaId> identities) {
+            Withdrawal.Plan plan, CausalContext givenUp, Settings settings, Supplier<ReplicaId> identities) {
         try (Replica empty = settings.replica(loaded.name()).open()) {
-            return withdrawal.repeat(plan, changes(), empty, identities);
+            return withdrawal.repeat(plan, givenUp, changes(), empty, identities);
         }
     }
 
@@ -84,6 +85,17 @@ public final class DeviceLog {
         long unused = loaded.unconfirmed.receive(LogRead.REPLACEMENTS, log -> {
             rewind(settings);
             log.addAll(plan.replacements());
+        });
+    }
+
+    /** Like the other form, and stores the pushes that repeat the changes in the same commit. No reader sees the space without them. */
+    public void withdraw(Withdrawal.Plan plan, List<byte[]> repetitions, Settings settings) {
+        changes.addAll(repetitions);
+        withdraw(plan, settings);
+        boolean unused = loaded.addMessages(stored -> {
+            ReplicaLog.of(loaded.replica())
+                    .replay(repetitions); // the objects have them already, but the version does not
+            stored.addAll(repetitions);
         });
     }
 

@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,12 @@ import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.op.OpAddWinsSet;
+import org.crdt4j.op.OpLastWriterWinsMap;
+import org.crdt4j.op.OpSequence;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
@@ -34,6 +42,7 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.sync.SyncStatus.State;
+import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -208,6 +217,7 @@ final class HeldBackTest {
         done(space.sync().synced());
         assertEquals(List.of(), office().list("photos").elements());
         SetAsideWork work = space.sync().setAside().get(0);
+        assertEquals(List.of(Set.of("photos")), setAside());
         assertEquals(Kind.RESET, work.reason().kind());
         assertEquals(List.of(LARGE), work.read().list("photos").elements());
     }
@@ -232,7 +242,7 @@ final class HeldBackTest {
     }
 
     @Test
-    void aValueStaysInItsSpaceUntilItIsInTheWay() {
+    void aValueStaysInItsSpaceAndIsListedOnceItIsInTheWay() {
         assertEquals(
                 Kind.CONFLICTING_CLASSES,
                 failureOf(space.sync().confirm(() -> space.set("badges").add(GOLD))));
@@ -241,7 +251,7 @@ final class HeldBackTest {
 
         done(space.sync().confirm(() -> space.set("badges").add("plain")));
         assertEquals(Set.of("plain"), office().set("badges").elements());
-        assertEquals(Set.of("plain"), space.set("badges").elements());
+        assertEquals(Set.of("plain", GOLD), space.set("badges").elements());
         assertEquals(
                 Set.of(GOLD),
                 space.sync().setAside().get(0).read().set("badges").elements());
@@ -398,14 +408,344 @@ final class HeldBackTest {
 
         Space office = upgrade(newer(this::withRule));
         assertEquals(List.of("note"), office.names("", "", 10));
+        assertEquals(List.of("note"), space.names("", "", 10));
         assertEquals(Kind.RULE, space.sync().setAside().get(0).reason().kind());
         assertEquals(List.of(Set.of("price")), setAside());
+    }
+
+    /* A change of an object with some name. */
+    private interface Step {
+        void make(ReplicaObjects objects, String name, Object value);
+    }
+
+    /* How a type takes a value, and the ways in which that value goes again. */
+    private record Usage(Step write, List<Step> removals) {}
+
+    private static Usage usage(Step write, Step... removals) {
+        return new Usage(write, List.of(removals));
+    }
+
+    private static final List<Usage> USAGES = List.of(
+            usage(
+                    (o, n, v) -> o.register(n).assign(v),
+                    (o, n, v) -> o.register(n).clear(),
+                    (o, n, v) -> o.register(n).delete(),
+                    (o, n, v) -> o.register(n).assign("old")),
+            usage(
+                    (o, n, v) -> o.multiValueRegister(n).assign(v),
+                    (o, n, v) -> o.multiValueRegister(n).assign("new")),
+            usage(
+                    (o, n, v) -> o.list(n).add(v),
+                    (o, n, v) -> o.list(n).clear(),
+                    (o, n, v) -> o.list(n).remove(o.list(n).size() - 1)),
+            usage(
+                    (o, n, v) -> o.movableList(n).add(v),
+                    (o, n, v) -> o.movableList(n).set(o.movableList(n).size() - 1, "new")),
+            usage(
+                    (o, n, v) -> o.set(n).add(v),
+                    (o, n, v) -> o.set(n).remove(v),
+                    (o, n, v) -> o.set(n).clear()),
+            usage((o, n, v) -> o.map(n).put("key", v), (o, n, v) -> o.map(n).remove("key")),
+            usage(
+                    (o, n, v) -> o.multiMap(n).put("key", v),
+                    (o, n, v) -> o.multiMap(n).removeAll("key")),
+            usage(
+                    (o, n, v) -> o.counterMap(n).increment(v, 2),
+                    (o, n, v) -> o.counterMap(n).remove(v)),
+            usage(
+                    (o, n, v) -> o.mapOf(n, LastWriterWinsRegister.type()).update("key", it -> it.assign(v)),
+                    (o, n, v) -> o.mapOf(n, LastWriterWinsRegister.type()).update("key", it -> it.clear()),
+                    (o, n, v) -> o.mapOf(n, LastWriterWinsRegister.type()).remove("key")),
+            usage(
+                    (o, n, v) -> o.document(n)
+                            .write(new Book("book", List.of(new Page("1", "one"), new Page("2", v.toString())))),
+                    (o, n, v) -> o.document(n).write(new Book("book", List.of(new Page("1", "one")))),
+                    (o, n, v) -> o.document(n).write(new Book("book", List.of(new Page("2", "old")))),
+                    (o, n, v) -> o.document(n).delete()),
+            usage(
+                    (o, n, v) -> o.causalLog(n).append(v),
+                    (o, n, v) -> o.causalLog(n).clear()),
+            usage(
+                    (o, n, v) -> o.growOnlySet(n).add(v),
+                    (o, n, v) -> o.growOnlySet(n).add("new")),
+            usage(
+                    (o, n, v) -> o.twoPhaseSet(n).add(v),
+                    (o, n, v) -> o.twoPhaseSet(n).remove(v)),
+            usage(
+                    (o, n, v) -> o.operations(n, OpAddWinsSet.type()).update(it -> it.add(v)),
+                    (o, n, v) -> o.operations(n, OpAddWinsSet.type()).update(it -> it.remove(v)),
+                    (o, n, v) -> o.operations(n, OpAddWinsSet.type()).delete()),
+            usage(
+                    (o, n, v) -> o.operations(n, OpLastWriterWinsMap.type()).update(it -> it.put("key", v)),
+                    (o, n, v) -> o.operations(n, OpLastWriterWinsMap.type()).update(it -> it.remove("key"))),
+            usage(
+                    (o, n, v) -> o.operations(n, MovableTree.type())
+                            .update(it -> it.contains("node") ? it.rename("node", v) : it.addTop("node", v)),
+                    (o, n, v) -> o.operations(n, MovableTree.type()).update(it -> it.rename("node", "new"))));
+
+    /* Makes a step in the space, and in a replica that has no server. */
+    private void make(Replica model, Step step, String name, Object value) {
+        step.make(model, name, value);
+        step.make(space, name, value);
+    }
+
+    private static void assertSame(Replica model, Space actual, Set<String> names, String when) {
+        for (String name : names) { // a failure must not print the large values
+            assertTrue(model.plainValue(name).equals(actual.plainValue(name)), name + " " + when);
+        }
+    }
+
+    private void sendTheRest() {
+        long before = office().counter("others").value();
+        done(space.sync().confirm(() -> space.counter("others").increment()));
+        assertEquals(before + 1, office().counter("others").value());
+    }
+
+    @Test
+    void aLargeValueThatIsRemovedWhileItIsHeldBackNeverReturns() {
+        assertRemovalsLast(LARGE, Runnable::run);
+    }
+
+    @Test
+    void aValueOfAnUnknownClassThatIsRemovedAfterARestartNeverReturns() {
+        assertRemovalsLast(GOLD, this::offline);
+    }
+
+    private void assertRemovalsLast(Object value, Consumer<Runnable> when) {
+        Map<String, Usage> writes = new LinkedHashMap<>();
+        Map<String, Step> removals = new LinkedHashMap<>();
+        for (Usage usage : USAGES) {
+            for (int way = 0; way <= usage.removals.size(); way++) { // the last one keeps its value
+                String name = USAGES.indexOf(usage) + "/" + way;
+                writes.put(name, usage);
+                removals.put(name, way < usage.removals.size() ? usage.removals.get(way) : (o, n, v) -> {});
+            }
+        }
+        try (Replica model = Replica.builder("model").codec(WITH_BADGES).open()) {
+            done(space.sync().confirm(() -> writes.forEach((name, usage) -> make(model, usage.write, name, "old"))));
+            offline(() -> writes.forEach((name, usage) -> make(model, usage.write, name, value)));
+            sendTheRest();
+            assertSame(model, space, writes.keySet(), "while it is held back");
+
+            when.accept(() -> removals.forEach((name, removal) -> make(model, removal, name, value)));
+            sendTheRest();
+            assertSame(model, space, writes.keySet(), "after the removal");
+            assertSame(model, office(), Set.of("0/0", "0/1", "1/0", "2/0", "9/0", "10/0"), "at the old server");
+
+            assertSame(
+                    model,
+                    upgrade(newer(endpoint -> endpoint.bytesPerSecond(1 << 30))),
+                    writes.keySet(),
+                    "at the new server");
+            assertSame(model, space, writes.keySet(), "in the end");
+            assertEquals(List.of(), setAside());
+        }
+    }
+
+    @Test
+    void theDeviceAlwaysShowsWhatRandomChangesHaveLeft() {
+        long seed = Long.getLong("crdt4j.seed", 50);
+        Random random = new Random(seed);
+        Set<String> names = new HashSet<>();
+        try (Replica model = Replica.builder("model").codec(WITH_BADGES).open()) {
+            for (int round = 0; round < 6; round++) {
+                offline(() -> {
+                    for (int count = 0; count < 8; count++) {
+                        int type = random.nextInt(USAGES.size());
+                        Object value = List.of(
+                                        new Badge("b" + random.nextInt(99_999)),
+                                        LARGE + random.nextInt(),
+                                        random.nextInt())
+                                .get(random.nextInt(3));
+                        List<Step> steps = new ArrayList<>(List.of(USAGES.get(type).write));
+                        List<Step> removals = USAGES.get(type).removals;
+                        if (random.nextInt(3) == 0) {
+                            steps.add(removals.get(random.nextInt(removals.size())));
+                        }
+                        Step both = (o, n, v) -> steps.forEach(step -> step.make(o, n, v));
+                        names.add("" + type);
+                        both.make(model, "" + type, value);
+                        model.growOnlyCounter("count " + type).increment();
+                        names.add("count " + type);
+                        space.update(tx -> {
+                            both.make(tx, "" + type, value);
+                            tx.growOnlyCounter("count " + type).increment();
+                        });
+                    }
+                });
+                sendTheRest();
+                assertSame(model, space, names, "in round " + round + " of seed " + seed);
+            }
+            assertSame(
+                    model,
+                    upgrade(newer(endpoint -> endpoint.bytesPerSecond(1 << 30))),
+                    names,
+                    "at the server, with seed " + seed);
+            assertSame(model, space, names, "in the end, with seed " + seed);
+        }
+    }
+
+    @Test
+    void listenersDoNotHearThatAValueIsHeldBack() {
+        failureOf(space.sync().confirm(() -> space.set("badges").add(GOLD)));
+        List<Object> removed = new CopyOnWriteArrayList<>();
+        List<Object> added = new CopyOnWriteArrayList<>();
+        space.set("badges").onChange(heard -> {
+            removed.addAll(heard.change().removed());
+            added.addAll(heard.change().added());
+        });
+        sendTheRest();
+        assertEquals(List.of(Set.of("badges")), setAside());
+
+        space.set("badges").add("last");
+        until(() -> added.contains("last"));
+        assertEquals(List.of(List.of(), List.of("last")), List.of(removed, added));
+    }
+
+    @Test
+    void aSecondProgramOnTheFileCanRemoveWhatIsHeldBack() {
+        failureOf(space.sync().confirm(() -> space.list("photos").add(LARGE)));
+        sendTheRest();
+        try (Spaces second = open()) {
+            Space other = second.space("s");
+            done(other.confirm(() -> other.list("photos").clear()));
+            until(() -> {
+                cable.fire(delay -> delay.toSeconds() < 3);
+                return setAside().isEmpty() && space.list("photos").isEmpty();
+            });
+        }
+        restart(newer(endpoint -> endpoint), () -> {});
+        done(space.sync().synced());
+        assertEquals(List.of(), office().list("photos").elements());
+    }
+
+    @Test
+    void twoProgramsThatStartTogetherHoldAValueBackOnce() {
+        app.close();
+        cable.cut();
+        app = open();
+        space = app.space("s");
+        done(space.confirm(() -> {
+            space.list("photos").add(LARGE);
+            space.text("note").append("hello");
+        }));
+        try (Spaces second = open()) {
+            assertEquals("hello", second.space("s").text("note").toString());
+            cable.mend();
+            until(() -> {
+                cable.fire(delay -> delay.toSeconds() < 3);
+                return office().text("note").toString().equals("hello");
+            });
+        }
+        restart(newer(endpoint -> endpoint), () -> {});
+        until(() -> setAside().isEmpty());
+        done(space.sync().synced());
+        assertEquals(1, office().list("photos").size());
+    }
+
+    @Test
+    void aTransactionKeepsItsOtherChangesWhenItsValueIsRemoved() {
+        offline(() -> space.update(tx -> {
+            tx.list("photos").add(LARGE);
+            tx.counter("taken").increment();
+        }));
+        sendTheRest();
+        assertEquals(0, office().counter("taken").value());
+
+        done(space.sync().confirm(() -> space.update(tx -> tx.list("photos").clear())));
+        done(space.sync().synced());
+        assertEquals(1, office().counter("taken").value());
+        assertEquals(List.of(), setAside());
+        assertEquals(
+                List.of(), upgrade(newer(endpoint -> endpoint)).list("photos").elements());
+    }
+
+    @Test
+    void editsOfTheSameDocumentLeaveTheWorkAsItIs() {
+        Page large = new Page("2", LARGE);
+        done(space.sync().confirm(() -> space.document("book").write(new Book("a", List.of(new Page("1", ""))))));
+        offline(() -> space.document("book").write(new Book("a", List.of(new Page("1", ""), large))));
+        sendTheRest();
+        SetAsideWork work = space.sync().setAside().get(0);
+
+        for (String text : List.of("o", "on", "one")) {
+            Page edited = new Page("1", text);
+            done(space.sync().confirm(() -> space.document("book").write(new Book(text, List.of(edited, large)))));
+            assertEquals(
+                    new Book(text, List.of(edited)), office().document("book").read(Book.class));
+        }
+        assertEquals(List.of(work), space.sync().setAside());
+    }
+
+    @Test
+    void anEntryOfALogDoesNotOvertakeTheOneThatItAnswers() {
+        offline(() -> List.of("hello", GOLD).forEach(space.causalLog("chat")::append));
+        sendTheRest();
+        assertEquals(
+                Kind.CONFLICTING_CLASSES,
+                failureOf(space.sync().confirm(() -> space.causalLog("chat").append("do you like it?"))));
+        sendTheRest();
+        assertEquals(List.of("hello"), office().causalLog("chat").items());
+        assertEquals(
+                List.of("hello", GOLD, "do you like it?"),
+                upgrade(newer(endpoint -> endpoint)).causalLog("chat").items());
+    }
+
+    @Test
+    void discardingWithoutANetworkKeepsTheLaterChanges() {
+        done(space.sync().confirm(() -> space.register("cover").assign("old")));
+        offline(() -> {
+            space.register("cover").assign(GOLD);
+            space.list("list").add(GOLD);
+            space.growOnlySet("seen").add(GOLD);
+        });
+        sendTheRest();
+        offline(() -> {
+            space.register("cover").clear();
+            space.list("list").add("later");
+            space.growOnlySet("seen").add("later");
+            space.sync().setAside().forEach(SetAsideWork::discard);
+            assertEquals(List.of(), setAside());
+        });
+        done(space.sync().synced());
+
+        for (Space each : List.of(space, upgrade(newer(endpoint -> endpoint)))) {
+            assertEquals(Optional.empty(), each.register("cover").value());
+            assertEquals(List.of("later"), each.list("list").elements());
+            assertEquals(Set.of("later"), each.growOnlySet("seen").elements());
+        }
+    }
+
+    @Test
+    void aRevocationKeepsWhatIsHeldBackAndWhatWasDiscardedApart() {
+        offline(() -> {
+            space.list("kept").add(LARGE);
+            space.list("discarded").add(LARGE);
+            space.list("cleared").add(LARGE);
+        });
+        sendTheRest();
+        workWithoutAccess(() -> {
+            space.list("cleared").clear();
+            space.sync().setAside().stream()
+                    .filter(work -> work.objects().contains("discarded"))
+                    .forEach(SetAsideWork::discard);
+        });
+        until(() -> office().text("note").toString().equals("before after"));
+
+        for (Space each : List.of(upgrade(newer(endpoint -> endpoint)), space)) {
+            assertEquals(
+                    List.of(1, 0, 0),
+                    List.of(
+                            each.list("kept").size(),
+                            each.list("discarded").size(),
+                            each.list("cleared").size()));
+        }
     }
 
     @Test
     void aTypeThatCannotRepeatAChangeKeepsItAndLosesNothing() {
         offline(() -> {
-            space.growOnlySet("seen").add(GOLD);
+            space.operations("seen", OpSequence.type()).update(list -> list.add(GOLD));
             space.text("note").append("hello");
         });
         assertWaits(Kind.CONFLICTING_CLASSES);
@@ -459,7 +799,7 @@ final class HeldBackTest {
         });
         assertWaits(Kind.RULE);
         assertEquals(1_000, office().map("readings").size());
-        assertEquals(List.of(1), space.list("price").elements());
+        assertEquals(List.of(1, 2), space.list("price").elements());
         until(() -> file.read("s", 0).snapshot() != null);
 
         offline(() -> space.text("note").append("hello"));

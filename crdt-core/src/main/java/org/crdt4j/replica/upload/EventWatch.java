@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.upload;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.crdt.WireOutput;
+
+/**
+ * A format that passes on which events a delta refers to, however deeply they are nested.
+ *
+ * @param removals receives the highest event of a replica that the delta removes without having it in its context
+ * @param origins receives each replica that the delta names outside of a single dot
+ * @param dots receives each single dot, and returns the dot that is read in its place
+ */
+record EventWatch<D>(WireFormat<D> format, DotConsumer removals, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots)
+        implements WireFormat<D> {
+
+    /** Returns the replicas that an encoded delta names. */
+    static Set<ReplicaId> originsIn(WireFormat<?> format, byte[] delta, Codec codec) {
+        Set<ReplicaId> origins = new HashSet<>();
+        UnaryOperator<Dot> dots = dot -> {
+            origins.add(dot.replica());
+            return dot;
+        };
+        Object unused = codec.decode(new EventWatch<>(format, (origin, event) -> {}, origins::add, dots), delta);
+        return origins;
+    }
+
+    @Override
+    public void write(D value, WireOutput out) {
+        format.write(value, out);
+    }
+
+    @Override
+    public D read(WireInput in) {
+        return format.read(new Watching(in, removals, origins, dots));
+    }
+
+    private record Watching(WireInput in, DotConsumer removals, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots)
+            implements WireInput {
+
+        @Override
+        public void noteRemoval(ReplicaId origin, long event) {
+            removals.accept(origin, event);
+        }
+
+        @Override
+        public long readCount() {
+            return in.readCount();
+        }
+
+        @Override
+        public int readSize() {
+            return in.readSize();
+        }
+
+        @Override
+        public long readSigned() {
+            return in.readSigned();
+        }
+
+        @Override
+        public ReplicaId readReplica() {
+            ReplicaId origin = in.readReplica();
+            origins.accept(origin);
+            return origin;
+        }
+
+        @Override
+        public <T> T readDot(DotReader<T> reader) {
+            return in.readDot((origin, counter) -> {
+                Dot dot = dots.apply(new Dot(origin, counter));
+                return reader.read(dot.replica(), dot.counter());
+            });
+        }
+
+        @Override
+        public HybridTimestamp readTimestamp() {
+            return in.readTimestamp();
+        }
+
+        @Override
+        public Object readValue() {
+            return in.readValue();
+        }
+
+        @Override
+        public Object readCompared() {
+            return in.readCompared();
+        }
+
+        @Override
+        public Object readKey() {
+            return in.readKey();
+        }
+
+        @Override
+        public byte[] readBytes() {
+            return in.readBytes();
+        }
+    }
+}
