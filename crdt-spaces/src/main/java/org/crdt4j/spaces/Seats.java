@@ -19,6 +19,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.AuthorMarks;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
@@ -34,14 +35,21 @@ public final class Seats {
     public static final int MAX_SIGNAL_BYTES = Store.MAX_SIGNAL_BYTES - HEADER_BYTES;
 
     private final SpaceHost host;
+    private final LoadedSpaces loadedSpaces;
     private final AuthorMarks authorMarks;
     private final long sender = ThreadLocalRandom.current().nextLong();
 
     /** Registers a type with the spaces, since snapshots are made without a handle that could name it. */
     public Seats(Spaces spaces, CrdtType<?, ?, ?> type) {
+        loadedSpaces = spaces.engine.spaces;
         host = spaces.engine.host;
         authorMarks = spaces.engine.spaces.writer.authorMarks;
         host.settings().configurations().add(replica -> replica.type(type));
+    }
+
+    /** Declares that the heap of the spaces with a prefix cannot be estimated from their stored size. They are then decoded one at a time. */
+    public void expectDense(String prefix) {
+        loadedSpaces.expectDense(prefix);
     }
 
     /** Loads a space with all that the store has now, and keeps it until the seat is closed. */

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Cached;
@@ -153,6 +154,54 @@ final class CacheTest {
         done(CompletableFuture.allOf(first, second));
 
         assertEquals(List.of("close a"), events);
+    }
+
+    private void decodeInTurn(String key, int bytes, Runnable during) {
+        loads.put(key, (value, admit) -> {
+            value.resize(0);
+            cache.decodeInTurn(key, value, () -> {
+                events.add("decode " + key);
+                during.run();
+                value.resize(bytes);
+            });
+        });
+    }
+
+    private CompletableFuture<Value> acquireElsewhere(String key) {
+        return CompletableFuture.supplyAsync(() -> cache.acquire(key), task -> new Thread(task).start());
+    }
+
+    @Test
+    void decodedValueThatDoesNotFit_waitsOutsideTheBudget_whileSmallerOnesAreLoaded() {
+        decodeInTurn("a", 60, () -> {});
+        decodeInTurn("b", 60, () -> {});
+        decodeInTurn("c", 10, () -> {});
+        Value first = cache.acquire("a");
+        CompletableFuture<Value> second = acquireElsewhere("b");
+        until(() -> events.contains("close b"));
+
+        Value small = cache.acquire("c");
+        assertEquals(70, cache.bytes());
+        assertFalse(second.isDone());
+
+        cache.release(first);
+        done(second.thenRun(() -> cache.release(small)));
+        assertEquals(List.of("decode a", "decode b", "close b", "decode c", "close a", "decode b"), events);
+    }
+
+    @Test
+    void valuesAboveTheBudget_areDecodedAndLoadedOneAtATime() {
+        AtomicInteger inHeap = new AtomicInteger();
+        List<CompletableFuture<Void>> uses = new ArrayList<>();
+        for (String key : List.of("a", "b", "c")) {
+            decodeInTurn(key, 500, () -> assertEquals(1, inHeap.incrementAndGet()));
+            uses.add(acquireElsewhere(key).thenAccept(value -> {
+                inHeap.decrementAndGet();
+                cache.release(value);
+            }));
+        }
+
+        done(CompletableFuture.allOf(uses.toArray(CompletableFuture<?>[]::new)));
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -16,6 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
@@ -88,8 +91,20 @@ public final class Cache<K, V extends Cached> {
         /* guarded by the lock */
         boolean isGone;
 
+        /* guarded by the lock: the size of a value that was dropped because it did not fit, or 0 */
+        long knownBytes;
+
         Slot(K key) {
             this.key = key;
+        }
+    }
+
+    /* Ends a load whose value does not fit now. The load is repeated when there is room. */
+    private static final class NoRoom extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NoRoom() {
+            super("the cache has no room", null, false, false);
         }
     }
 
@@ -103,6 +118,13 @@ public final class Cache<K, V extends Cached> {
 
     @GuardedBy("loaded")
     private final Set<Slot> loading = new LinkedHashSet<>();
+
+    /* Those of the loading slots whose values have been decoded in turn. */
+    @GuardedBy("loaded")
+    private final Set<Slot> decoded = new LinkedHashSet<>();
+
+    /* It is taken under the lock of a key. Its holder never waits for room or for another key. */
+    private final ReentrantLock decoding = new ReentrantLock(true);
 
     private volatile long drainAt = System.nanoTime();
     private volatile boolean isClosed;
@@ -155,7 +177,7 @@ public final class Cache<K, V extends Cached> {
             } else if (before != null && !before.isStale() && before.tryHold()) {
                 return before;
             }
-            value = before == null ? loadInTurn(slot) : load(slot, before);
+            value = before == null ? loadWhenItFits(slot) : load(slot, before);
         } finally {
             if (slot.value == null) {
                 remove(slot);
@@ -163,6 +185,56 @@ public final class Cache<K, V extends Cached> {
             slot.lock.unlock();
         }
         return before == null ? value : announce(slot, before, value);
+    }
+
+    /* A value that does not fit waits outside the heap and the budget, so that smaller ones are loaded meanwhile. */
+    private V loadWhenItFits(Slot slot) {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                return loadInTurn(slot);
+            } catch (NoRoom full) {
+                do {
+                    pause(start);
+                } while (!makeRoom(() -> fitsDecoded(slot.knownBytes)));
+            }
+        }
+    }
+
+    /**
+     * Runs the part of {@link Source#load} that decodes a value whose size cannot be estimated before. One such value is decoded at a time,
+     * and only while the budget is kept, so the heap holds at most one more than fits. If it does not fit, this ends the load with an
+     * exception, and the cache repeats the load when there is room. A replacement always stays.
+     *
+     * @param step fills the value and {@linkplain Cached#resize resizes} it
+     */
+    public void decodeInTurn(K key, V value, Runnable step) {
+        Slot own = Objects.requireNonNull(slots.get(key));
+        boolean isReplacement = own.value != null;
+        decoding.lock();
+        try {
+            if (!makeRoom(() -> fitsDecoded(Math.max(0, own.knownBytes - value.counted()))) && !isReplacement) {
+                throw new NoRoom();
+            }
+            step.run();
+            if (!makeRoom(() -> fitsDecoded(0)) && !isReplacement) {
+                own.knownBytes = value.counted();
+                value.uncount(); // before the next one looks for room
+                throw new NoRoom();
+            }
+            synchronized (loaded) {
+                decoded.add(own);
+            }
+        } finally {
+            decoding.unlock();
+        }
+    }
+
+    /* One value can always be loaded. */
+    private boolean fitsDecoded(long moreBytes) {
+        synchronized (loaded) {
+            return moreBytes <= limits.bytes() - bytes.get() || (loaded.isEmpty() && decoded.isEmpty());
+        }
     }
 
     /* The turn comes first. A load that has one may wait for the oldest load, which therefore must not be waiting for a turn. */
@@ -201,6 +273,7 @@ public final class Cache<K, V extends Cached> {
         } finally {
             synchronized (loaded) {
                 loading.remove(slot);
+                decoded.remove(slot);
                 if (slot.value != null) {
                     loaded.add(slot);
                 }
@@ -286,20 +359,29 @@ public final class Cache<K, V extends Cached> {
     /* A replacement takes the room of the stale value and does not wait, since the others may be waiting for theirs too. */
     private void awaitRoom(Slot own, boolean isReplacement) {
         long start = System.nanoTime();
-        while (!fits(own)) {
+        while (!makeRoom(() -> fits(own)) && !isReplacement) {
+            pause(start);
+        }
+    }
+
+    /* Unloads values until there is room. Returns false if none is left that can be unloaded now. */
+    private boolean makeRoom(BooleanSupplier hasRoom) {
+        while (!hasRoom.getAsBoolean()) {
             if (isClosed) {
                 throw source.closed();
-            }
-            if (!unloadOne(false) && !unloadOne(true)) {
-                if (isReplacement) {
-                    return;
-                } else if (System.nanoTime() - start > TimeUnit.NANOSECONDS.convert(limits.patience())
-                        || Thread.currentThread().isInterrupted()) {
-                    throw source.full();
-                }
-                LockSupport.parkNanos(WAIT_NANOS);
+            } else if (!unloadOne(false) && !unloadOne(true)) {
+                return false;
             }
         }
+        return true;
+    }
+
+    private void pause(long waitingSince) {
+        if (System.nanoTime() - waitingSince > TimeUnit.NANOSECONDS.convert(limits.patience())
+                || Thread.currentThread().isInterrupted()) {
+            throw source.full();
+        }
+        LockSupport.parkNanos(WAIT_NANOS);
     }
 
     /* One value can always be loaded. If several that are being loaded do not fit, the others wait for the oldest. */

@@ -62,6 +62,10 @@ public abstract class Cached {
         }
     }
 
+    final synchronized long counted() {
+        return bytes;
+    }
+
     /** Takes it out of the budget for good. */
     final synchronized void uncount() {
         resize(0);

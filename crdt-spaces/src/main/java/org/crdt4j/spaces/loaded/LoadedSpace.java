@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -170,7 +171,7 @@ public final class LoadedSpace extends Cached {
      *
      * @param isProven whether the read is known to have all events of that identity
      * @param before the stale copy that this one replaces, if any
-     * @param admit waits until the cache has room
+     * @param filling applies the read within the budget of the cache, and returns whether all of it was taken
      */
     void load(
             HeldLease lease,
@@ -178,25 +179,18 @@ public final class LoadedSpace extends Cached {
             Generation present,
             boolean isProven,
             @Nullable LoadedSpace before,
-            Runnable admit) {
+            BooleanSupplier filling) {
         readAt = System.nanoTime();
         generation = present;
         synchronized (this) {
             head = new Head(present.number(), 0, 0);
             tail.add(read);
-            footprint.expect(read.snapshotBytes + read.changeBytes);
-            account();
         }
-        admit.run();
         held = lease;
         int lineage = lease.lineage();
         ReplicaLog.of(replica).setLineage(lineage + present.number());
         unconfirmed.attach();
-        boolean isWhole = apply(read);
-        if (isMemoryShort() || !guess(read)) {
-            measure();
-        }
-        admit.run();
+        boolean isWhole = filling.getAsBoolean();
         if (before != null) {
             succeed(before, isWhole);
         }
@@ -212,6 +206,30 @@ public final class LoadedSpace extends Cached {
             }
         }
         expire();
+    }
+
+    /** Applies the first read when the cache has room for the estimate from its size. {@code admit} waits for that. */
+    boolean fillAsEstimated(LogRead read, Runnable admit) {
+        synchronized (this) {
+            footprint.expect(read.snapshotBytes + read.changeBytes);
+            account();
+        }
+        admit.run();
+        boolean isWhole = apply(read);
+        if (isMemoryShort() || !guess(read)) {
+            measure();
+        }
+        admit.run();
+        return isWhole;
+    }
+
+    /** Applies a first read whose size says nothing about its heap. */
+    boolean fillInTurn(LogRead read) {
+        cache.decodeInTurn(name, this, () -> {
+            apply(read);
+            measure();
+        });
+        return !isBehind;
     }
 
     /* If the store has an earlier generation, it has lost a deletion. That is not repeated, since it could delete what was stored meanwhile. */

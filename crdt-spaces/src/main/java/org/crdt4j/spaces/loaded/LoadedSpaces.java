@@ -3,13 +3,16 @@ package org.crdt4j.spaces.loaded;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.platform.Logger.Level;
@@ -55,6 +58,7 @@ public final class LoadedSpaces {
     private final PendingCalls calls;
     private final Wiring wiring;
     private final List<Consumer<String>> replacementListeners = new CopyOnWriteArrayList<>();
+    private final Set<String> densePrefixes = new CopyOnWriteArraySet<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile CompletableFuture<Void> lastRenewal = CompletableFuture.completedFuture(null);
 
@@ -77,6 +81,15 @@ public final class LoadedSpaces {
 
     private void refreshSoon(String space) {
         reader.request(space);
+    }
+
+    /** Declares that a few stored bytes can take much heap in the spaces with a prefix. They are then decoded one at a time, and measured. */
+    public void expectDense(String prefix) {
+        densePrefixes.add(prefix);
+    }
+
+    private boolean isDense(String space) {
+        return !densePrefixes.isEmpty() && densePrefixes.stream().anyMatch(space::startsWith);
     }
 
     /** Runs code on a space, which is loaded if necessary. The code must not keep the space. */
@@ -320,7 +333,9 @@ public final class LoadedSpaces {
             Generation generation = settings.isClient()
                     ? new Generation(read.head.generation(), 0)
                     : Generation.of(store, space, read.head);
-            loaded.load(held, read, generation, written != null || settings.isClient(), before, admit);
+            BooleanSupplier filling =
+                    isDense(space) ? () -> loaded.fillInTurn(read) : () -> loaded.fillAsEstimated(read, admit);
+            loaded.load(held, read, generation, written != null || settings.isClient(), before, filling);
             wiring.loaded(loaded);
             diagnostics.loads.increment();
         }

@@ -13,7 +13,6 @@ import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.store.StoreException;
-import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.jspecify.annotations.Nullable;
 
@@ -83,15 +82,11 @@ final class Routes implements HttpRoutes {
         if (!format.equals("json") && !format.equals("update")) {
             throw new IllegalArgumentException("the format is json or update");
         }
-        Optional<byte[]> update = editors.stored(nameIn(request));
-        if (update.isEmpty()) {
-            return text(404, "There is no such document.");
-        } else if (format.equals("update")) {
-            return reply(200, "application/octet-stream", update.orElseThrow());
-        }
-        YDocument copy = new YDocument();
-        copy.apply(update.orElseThrow());
-        return reply(200, "application/json", DocumentJson.bytesOf(DocumentJson.fieldsOf(copy)));
+        String name = nameIn(request);
+        Optional<Reply> found = format.equals("update")
+                ? editors.stored(name).map(update -> reply(200, "application/octet-stream", update))
+                : editors.readStored(name, copy -> reply(200, "application/json", DocumentJson.bytesOf(DocumentJson.fieldsOf(copy))));
+        return found.orElseGet(() -> text(404, "There is no such document."));
     }
 
     /* The whole space goes, so that nothing of the document stays in the database, and the name can get first content again. */

@@ -15,7 +15,6 @@ import org.crdt4j.spaces.Seats;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.yjs.ReplicatedYDocument;
-import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +46,7 @@ final class SpaceSource implements DocumentSource {
         this.spaces = spaces;
         this.prefix = prefix;
         this.seats = new Seats(spaces, ReplicatedYDocument.type());
+        seats.expectDense(prefix);
         this.rooms = new Rooms(name -> open(name, nanoTime), limits, nanoTime);
         this.signals = seats.onSignal(this::signalled);
     }
@@ -59,21 +59,23 @@ final class SpaceSource implements DocumentSource {
         }
         Consumer<? super YChangedDocument> onChanged = hooks.onChanged;
         if (onChanged != null) {
+            StoredCopies copies = new StoredCopies(this, rooms.limits);
             follower = seats.follow(
                     new QuietFollower.Plan("editors:" + prefix, prefix, hooks.quiet, hooks.longestWait, TAKEOVER),
-                    changed -> report(changed, onChanged));
+                    changed -> report(changed, copies, onChanged));
         }
     }
 
     /* The copy may be ahead of the head. A further call then follows, so the highest version always has the last content. */
-    private void report(Seats.Changed changed, Consumer<? super YChangedDocument> hook) {
+    private void report(Seats.Changed changed, StoredCopies copies, Consumer<? super YChangedDocument> hook) {
         String name = changed.space().substring(prefix.length());
         if (!name.isEmpty()) {
-            YDocument copy = new YDocument();
-            stored(name).ifPresent(copy::apply);
             long version = ((long) changed.head().generation() << Integer.SIZE)
                     + changed.head().position();
-            hook.accept(new YChangedDocument(name, version, copy, changed.authors()));
+            copies.read(name, copy -> {
+                hook.accept(new YChangedDocument(name, version, copy, changed.authors()));
+                return true;
+            });
         }
     }
 

@@ -53,6 +53,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     final Set<EditorSocket> strangers = ConcurrentHashMap.newKeySet();
 
     private final DocumentSource source;
+    private final StoredCopies copies;
     private final String prefix;
     private final Function<? super YRequest, ? extends @Nullable YGrant> access;
     private final Set<DocumentConnection> connections = ConcurrentHashMap.newKeySet();
@@ -62,6 +63,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         this.source = settings.sources.apply(settings);
         this.rooms = source.rooms();
         this.rooms.isKeepingDeleted = settings.isKeepingDeleted;
+        this.copies = new StoredCopies(source, rooms.limits);
         this.prefix = settings.prefix;
         this.access = access;
         this.hooks = new Hooks(settings.hooks);
@@ -114,6 +116,17 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     @InternalApi
     public Optional<byte[]> stored(String name) {
         return source.stored(checkName(name));
+    }
+
+    /**
+     * Runs code on a copy of what is {@linkplain #stored stored}; empty if the document does not exist. While the large copies of other
+     * calls fill their part of the heap, this waits.
+     */
+    @InternalApi
+    public <R> Optional<R> readStored(String name, Function<? super YDocument, ? extends R> code) {
+        return copies.read(
+                checkName(name),
+                copy -> FirstContent.isUnwritten(copy) ? Optional.<R>empty() : Optional.<R>of(code.apply(copy)));
     }
 
     /** Returns how many editors have a document open at this process. */
