@@ -25,7 +25,9 @@ import org.crdt4j.yjs.endpoint.YRequest;
  */
 final class AccessHook implements Function<YRequest, YGrant> {
 
-    private static final Pattern HEADER = Pattern.compile("[ -~]{0,16384}");
+    /* The web server has limited the length of cookies, but a token may come in a message. */
+    private static final Pattern COOKIE = Pattern.compile("[ -~]*");
+    private static final Pattern TOKEN = Pattern.compile("[ -~]{0,16384}");
 
     /* A redirect leads to a page for logging in. */
     private static final Set<Integer> REFUSALS = Set.of(302, 303, 401, 403, 404);
@@ -47,8 +49,8 @@ final class AccessHook implements Function<YRequest, YGrant> {
 
     @Override
     public YGrant apply(YRequest request) {
-        if (!HEADER.matcher(request.token()).matches()) {
-            return YGrant.none();
+        if (!TOKEN.matcher(request.token()).matches()) {
+            return YGrant.none("a token has at most 16,384 characters, all of them printable ASCII");
         }
         String document =
                 URLEncoder.encode(request.document(), StandardCharsets.UTF_8).replace("+", "%20");
@@ -75,7 +77,7 @@ final class AccessHook implements Function<YRequest, YGrant> {
     /* One cookie that cannot be sent, such as a name with an accent, must not cost the user the session. */
     private static String printableCookies(String cookies) {
         return Arrays.stream(cookies.split(";", -1))
-                .filter(cookie -> HEADER.matcher(cookie).matches())
+                .filter(cookie -> COOKIE.matcher(cookie).matches())
                 .collect(Collectors.joining(";"))
                 .strip();
     }

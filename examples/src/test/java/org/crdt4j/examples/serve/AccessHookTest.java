@@ -82,6 +82,23 @@ final class AccessHookTest {
     }
 
     @Test
+    void longCookie_isPassedOn() {
+        status = 200;
+        body = WRITE;
+        String cookie = "session=" + "x".repeat(20_000);
+        hook.apply(YRequest.of("notes", "", Handshake.of("/", Map.of("Cookie", cookie), null)));
+        assertEquals(List.of("/access?document=notes null " + cookie), asked);
+    }
+
+    @Test
+    void tokenThatCannotBeSent_isRefusedWithTheReason() {
+        YRequest request = YRequest.of("notes", "José", Handshake.of("/", Map.of(), null));
+        assertEquals(
+                "a token has at most 16,384 characters, all of them printable ASCII",
+                hook.apply(request).reason());
+    }
+
+    @Test
     void refusals() {
         assertEquals("NONE", ask("two\r\nlines", 200, WRITE));
         assertEquals("NONE", ask("t", 403, WRITE));
