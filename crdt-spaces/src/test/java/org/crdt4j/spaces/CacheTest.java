@@ -159,7 +159,7 @@ final class CacheTest {
     private void decodeInTurn(String key, int bytes, Runnable during) {
         loads.put(key, (value, admit) -> {
             value.resize(0);
-            cache.decodeInTurn(key, value, () -> {
+            cache.decodeInTurn(key, value, bytes, () -> {
                 events.add("decode " + key);
                 during.run();
                 value.resize(bytes);
@@ -187,6 +187,25 @@ final class CacheTest {
         cache.release(first);
         done(second.thenRun(() -> cache.release(small)));
         assertEquals(List.of("decode a", "decode b", "close b", "decode c", "close a", "decode b"), events);
+    }
+
+    @Test
+    void valueThatDidNotFit_isDecodedAgainOnlyWhenItHasChanged() {
+        decodeInTurn("a", 60, () -> {});
+        decodeInTurn("b", 60, () -> {});
+        Value first = cache.acquire("a");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            Thread.currentThread().interrupt(); // ends the wait for room
+            assertThrows(IllegalStateException.class, () -> use("b"));
+            assertTrue(Thread.interrupted());
+        }
+        assertEquals(List.of("decode a", "decode b", "close b", "close b"), events);
+
+        decodeInTurn("b", 40, () -> {});
+        use("b");
+
+        assertEquals(100, cache.bytes());
+        cache.release(first);
     }
 
     @Test

@@ -4,6 +4,7 @@ package org.crdt4j.spaces.cache;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ public final class Cache<K, V extends Cached> {
     private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long DRAIN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int STEPS_OF_A_RELEASE = 8;
+    private static final int REMEMBERED_SIZES = 4_096;
 
     /**
      * The limits of a cache.
@@ -91,9 +93,6 @@ public final class Cache<K, V extends Cached> {
         /* guarded by the lock */
         boolean isGone;
 
-        /* guarded by the lock: the size of a value that was dropped because it did not fit, or 0 */
-        long knownBytes;
-
         Slot(K key) {
             this.key = key;
         }
@@ -103,10 +102,16 @@ public final class Cache<K, V extends Cached> {
     private static final class NoRoom extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        NoRoom() {
+        /* the size of the value, or 0 if it is not known */
+        final long bytes;
+
+        NoRoom(long bytes) {
             super("the cache has no room", null, false, false);
+            this.bytes = bytes;
         }
     }
+
+    private record Dropped(Object version, long bytes) {}
 
     final AtomicLong bytes = new AtomicLong();
     private final Limits limits;
@@ -125,6 +130,10 @@ public final class Cache<K, V extends Cached> {
 
     /* It is taken under the lock of a key. Its holder never waits for room or for another key. */
     private final ReentrantLock decoding = new ReentrantLock(true);
+
+    /* The latest values that did not fit, so that a caller who keeps asking does not have them decoded each time. */
+    @GuardedBy("decoding")
+    private final Map<K, Dropped> dropped = new LinkedHashMap<>();
 
     private volatile long drainAt = System.nanoTime();
     private volatile boolean isClosed;
@@ -196,7 +205,7 @@ public final class Cache<K, V extends Cached> {
             } catch (NoRoom full) {
                 do {
                     pause(start);
-                } while (!makeRoom(() -> fitsDecoded(slot.knownBytes)));
+                } while (!makeRoom(() -> fitsDecoded(full.bytes)));
             }
         }
     }
@@ -206,21 +215,29 @@ public final class Cache<K, V extends Cached> {
      * and only while the budget is kept, so the heap holds at most one more than fits. If it does not fit, this ends the load with an
      * exception, and the cache repeats the load when there is room. A replacement always stays.
      *
+     * @param version is equal for two loads of a key that decode the same data
      * @param step fills the value and {@linkplain Cached#resize resizes} it
      */
-    public void decodeInTurn(K key, V value, Runnable step) {
+    public void decodeInTurn(K key, V value, Object version, Runnable step) {
         Slot own = Objects.requireNonNull(slots.get(key));
         boolean isReplacement = own.value != null;
         decoding.lock();
         try {
-            if (!makeRoom(() -> fitsDecoded(Math.max(0, own.knownBytes - value.counted()))) && !isReplacement) {
-                throw new NoRoom();
+            Dropped earlier = dropped.get(key);
+            long known = earlier != null && earlier.version.equals(version) ? earlier.bytes : 0;
+            if (!makeRoom(() -> fitsDecoded(Math.max(0, known - value.counted()))) && !isReplacement) {
+                throw new NoRoom(known);
             }
+            dropped.remove(key);
             step.run();
             if (!makeRoom(() -> fitsDecoded(0)) && !isReplacement) {
-                own.knownBytes = value.counted();
+                long measured = value.counted();
                 value.uncount(); // before the next one looks for room
-                throw new NoRoom();
+                dropped.put(key, new Dropped(version, measured));
+                if (dropped.size() > REMEMBERED_SIZES) {
+                    dropped.remove(dropped.keySet().iterator().next());
+                }
+                throw new NoRoom(measured);
             }
             synchronized (loaded) {
                 decoded.add(own);

@@ -225,7 +225,7 @@ public final class LoadedSpace extends Cached {
 
     /** Applies a first read whose size says nothing about its heap. */
     boolean fillInTurn(LogRead read) {
-        cache.decodeInTurn(name, this, () -> {
+        cache.decodeInTurn(name, this, read.head, () -> {
             apply(read);
             measure();
         });

@@ -85,7 +85,9 @@ final class Routes implements HttpRoutes {
         String name = nameIn(request);
         Optional<Reply> found = format.equals("update")
                 ? editors.stored(name).map(update -> reply(200, "application/octet-stream", update))
-                : editors.readStored(name, copy -> reply(200, "application/json", DocumentJson.bytesOf(DocumentJson.fieldsOf(copy))));
+                : editors.readStored(
+                        name,
+                        copy -> reply(200, "application/json", DocumentJson.bytesOf(DocumentJson.fieldsOf(copy))));
         return found.orElseGet(() -> text(404, "There is no such document."));
     }
 

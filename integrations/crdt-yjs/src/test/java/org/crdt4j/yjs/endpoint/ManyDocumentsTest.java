@@ -93,12 +93,13 @@ final class ManyDocumentsTest {
     void largeCopy_waitsForOthers_butASmallOneDoesNot() {
         YLimits limits = YLimits.defaults().withHeapBytes(2 << 20);
         try (Replica replica = Replica.builder("dublin").open();
-                YEditors editors = open(YEditors.builder(replica)).limits(limits).build()) {
+                YEditors editors =
+                        open(YEditors.builder(replica)).limits(limits).build()) {
             editors.document("large").apply(maps());
             editors.document("small").apply(updateWith("small"));
             CompletableFuture<Optional<String>> second = new CompletableFuture<>();
-            Thread waiting = new Thread(() ->
-                    second.complete(editors.readStored("large", copy -> copy.text("notes").value())));
+            Thread waiting = new Thread(() -> second.complete(
+                    editors.readStored("large", copy -> copy.text("notes").value())));
 
             Optional<String> read = editors.readStored("large", first -> {
                 waiting.start();
