@@ -379,8 +379,8 @@ public final class Codec {
         }
 
         /**
-         * Registers a Kotlin data class so that it is stored as the same record is, also if it has a constructor without parameters. Records
-         * and enums are accepted too. In Kotlin, {@code register<T>(id)} of crdt-kotlin calls this.
+         * Registers a Kotlin data class so that it is stored as the same record is, also if it has a constructor without parameters. Records,
+         * enums and Kotlin's objects are accepted too. In Kotlin, {@code register<T>(id)} of crdt-kotlin calls this.
          *
          * @param id its number, at least {@link #FIRST_ID}; the same at every replica, and never reused for another class
          * @param history the changes since it was first stored, or null if there are none

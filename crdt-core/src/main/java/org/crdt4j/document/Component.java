@@ -170,7 +170,7 @@ final class Component {
             advice.onContestedName(storedName());
         }
         Optional<Object> found = field.read(documents, history.names(), depth);
-        if (found.isPresent()) {
+        if (found.isPresent() && !(optional && Refused.isRemainder(found.get()))) {
             Object value = found.get();
             if (kind == Kind.REGISTER && field.isNull(value)) {
                 return part.type().isPrimitive() || optional ? orElse : null;
@@ -226,6 +226,20 @@ final class Component {
                 && field.read(documents, history.names(), 1).isEmpty();
     }
 
+    /** Returns whether this component was read as null, although it cannot be null, because its field is absent. */
+    boolean lacksField(@Nullable Object read, List<Document> documents) {
+        if (read != null || !part.excludesNull() || field.isIn(documents, history.names())) {
+            return false;
+        }
+        if (!documents.stream().allMatch(Document::isVacant)) {
+            advice.once(
+                    "remainder",
+                    "has no value in a document, so its data class counts as absent there. That is expected after one replica has removed"
+                            + " it while another changed it. If the parameter was added or renamed, give it a default or a ClassHistory");
+        }
+        return true;
+    }
+
     static boolean isEmpty(Object value) {
         return (value instanceof Collection<?> elements && elements.isEmpty())
                 || (value instanceof Map<?, ?> entries && entries.isEmpty());
@@ -276,6 +290,10 @@ final class Component {
         if (whereAbsent != null && kind != Kind.REGISTER && places.stream().noneMatch(place -> place.has(kind))) {
             edits.add(() -> places.get(0).touch(kind));
             field.initialize(places.get(0), whereAbsent, edits);
+        }
+        Object added = optional && content(before) == null ? content(after) : null;
+        if (added != null && field.replacesRemainder(places, added, edits)) {
+            return;
         }
         if (kind == Kind.REGISTER && history.earlyName() != null) {
             new SplitField(field).assign(places, history.earlyName(), content(after), edits);

@@ -123,6 +123,23 @@ public final class Document
         return type.cast(ItemForm.accepted(bound(Policy.ofAny(type)).readOrRefusal(List.of(this), 1)));
     }
 
+    /** Like {@link #readAny}, but empty if the document is vacant, or has only what a concurrent removal has left of a data class. */
+    @InternalApi
+    public <T> Optional<T> findAny(Class<T> type) {
+        Policy<?> policy = bound(Policy.ofAny(type));
+        Object read = isVacant() ? null : policy.readOrRefusal(List.of(this), 1);
+        return read == null || Refused.isRemainder(read)
+                ? Optional.empty()
+                : Optional.of(type.cast(ItemForm.accepted(read)));
+    }
+
+    /** Returns a record that was read, or a copy if it is a Kotlin data class with a {@code var}, which the application may assign. */
+    @InternalApi
+    @SuppressWarnings("unchecked") // the copy has the same class
+    public <T> T copyToChange(T record) {
+        return record instanceof Record ? record : (T) new MutableRecords(declaredChanges()).copyOf(record);
+    }
+
     /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
     @InternalApi
     public Causal<DotMap<Field, KeyStore<FieldStore>>> writeAny(Object before, Object after) {

@@ -16,6 +16,7 @@ import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
@@ -92,6 +93,10 @@ record FieldForm(
         return compound != null
                 ? compound.read(any -> Place.liveAt(places, any), name, depth)
                 : valueOfAll(Place.liveAt(places, kind), name, depth);
+    }
+
+    boolean isIn(List<Document> documents, List<String> names) {
+        return !storedIn(documents, names, kind).isEmpty();
     }
 
     boolean isAt(List<Place> places) {
@@ -269,6 +274,23 @@ record FieldForm(
         }
         Object old = before != null ? before : nested().absent(place.names().size() + 1);
         nested().compareAll(place.document(), Place.pathsOf(places), old, after, edits);
+    }
+
+    /** Returns whether a field has {@linkplain Refused#isRemainder a remainder}, and if so adds the edits that put a new record in its place. */
+    boolean replacesRemainder(List<Place> places, Object record, List<Runnable> edits) {
+        if (kind != Kind.DOCUMENT
+                || !RecordType.isDataClass(form.type())
+                || !Refused.isRemainder(read(places).orElse(null))) {
+            return false;
+        }
+        document(places, null, record, new ArrayList<>()); // only checks, since the edits depend on what is stored
+        edits.add(() -> {
+            places.forEach(place -> place.removeOnly(Kind.DOCUMENT));
+            List<Runnable> afterRemoval = new ArrayList<>();
+            document(places, null, record, afterRemoval);
+            afterRemoval.forEach(Runnable::run);
+        });
+        return true;
     }
 
     /** Adds the edits that write the initial value of a register, or those of a record's registers. Any other write of them wins. */

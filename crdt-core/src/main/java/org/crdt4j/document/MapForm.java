@@ -41,7 +41,9 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
     }
 
     private boolean isShown(@Nullable Object value) {
-        return value != null && (!isQuantities || FieldForm.big(value).signum() > 0);
+        return value != null
+                && !Refused.isRemainder(value)
+                && (!isQuantities || FieldForm.big(value).signum() > 0);
     }
 
     /** Adds the edits of the keys whose values differ. The map can be stored in several places, see {@link SplitField}. */
@@ -67,6 +69,9 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
     }
 
     private void put(List<Place> entry, @Nullable Object before, Object after, List<Runnable> edits) {
+        if (before == null && values.replacesRemainder(entry, after, edits)) {
+            return;
+        }
         if (isQuantities && FieldForm.big(values.read(entry).orElse(null)).signum() < 0) {
             /* Concurrent decrements left a debt that the user has not seen. A removal cancels it once, however many replicas do that. */
             entry.forEach(place -> edits.add(() -> place.removeOnly(Kind.COUNTER)));

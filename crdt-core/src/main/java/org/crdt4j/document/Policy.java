@@ -349,9 +349,12 @@ public final class Policy<R extends Record> {
         @Nullable Object[] values = new @Nullable Object[components.size()];
         @Nullable Object[] arguments = description.isDataClass() ? values.clone() : values;
         BitSet pending = new BitSet(0);
+        boolean isRemainder = false;
         for (int index = 0; index < values.length; index++) {
             Component component = components.get(index);
             values[index] = component.read(documents, depth);
+            isRemainder |= description.isDataClass()
+                    && (Refused.isRemainder(values[index]) || component.lacksField(values[index], documents));
             if (KotlinDefault.PENDING.equals(values[index])) {
                 pending.set(index);
                 values[index] = component.withoutKotlinDefault(depth);
@@ -360,11 +363,14 @@ public final class Policy<R extends Record> {
         }
         List<@Nullable Object> content = Arrays.asList(values);
         Refused refused = Refused.ifAny(Arrays.asList(arguments), content);
+        if (refused != null) {
+            return new Refused(content, refused.reason(), isRemainder);
+        }
         try {
-            return refused != null ? refused : description.construct(Arrays.asList(arguments), pending);
+            return description.construct(Arrays.asList(arguments), pending);
         } catch (InvocationTargetException thrown) {
             Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
-            return new Refused(content, new IllegalStateException(whyRefused(documents), cause));
+            return new Refused(content, new IllegalStateException(whyRefused(documents), cause), isRemainder);
         }
     }
 

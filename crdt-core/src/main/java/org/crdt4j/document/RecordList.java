@@ -82,7 +82,7 @@ public final class RecordList<I> {
             return false;
         }
         I before = find(id).orElseThrow();
-        I after = change.apply(before);
+        I after = change.apply(place.document().copyToChange(before));
         if (!items.nameOf(after).equals(name)) {
             throw new IllegalArgumentException("the item " + name + " of " + place + " cannot get another id");
         }

@@ -10,8 +10,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param content the list of the components' values, or the map
  * @param reason the exception for a caller that wants the record
+ * @param isRemainder whether this is a data class without the field of a property that needs a value. That is left if one replica removes
+ *     the record while another changes it, so it counts as absent wherever a record may be absent
  */
-record Refused(Object content, IllegalStateException reason) {
+record Refused(Object content, IllegalStateException reason, boolean isRemainder) {
+
+    static boolean isRemainder(@Nullable Object value) {
+        return value instanceof Refused refused && refused.isRemainder;
+    }
 
     /** Returns the content of a refused value, and any other value as it is. */
     static @Nullable Object contentOf(@Nullable Object value) {
@@ -22,7 +28,7 @@ record Refused(Object content, IllegalStateException reason) {
     static @Nullable Refused ifAny(Iterable<?> parts, Object content) {
         for (Object part : parts) {
             if (part instanceof Refused refused) {
-                return new Refused(content, refused.reason);
+                return new Refused(content, refused.reason, false);
             }
         }
         return null;

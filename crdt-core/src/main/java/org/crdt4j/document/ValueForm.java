@@ -19,6 +19,7 @@ import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.CollectionConverter;
 import org.crdt4j.internal.Shrinking;
 import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * registration and a replica without a constant can pass it on. Lists and sets are converted element by element, and the integers in a map
  * are read in their declared size; all other values are the same in both forms.
  *
+ * @param declared the type in the record
  * @param type the class in the record, boxed
  * @param element the form of the elements of a list or a set
  * @param entry the forms of the keys and of the values of a map; empty for other types
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param changes what the codec declares about the classes of the application
  */
 record ValueForm(
+        Type declared,
         Class<?> type,
         @Nullable ValueForm element,
         List<ValueForm> entry,
@@ -45,6 +48,7 @@ record ValueForm(
         Class<?> type = rawClass(declared);
         boolean isCollection = type == List.class || type == Set.class || type == Collection.class;
         return new ValueForm(
+                declared,
                 MethodType.methodType(type).wrap().returnType(),
                 isCollection ? of(argument(declared, 0), changes) : null,
                 type == Map.class
@@ -98,6 +102,10 @@ record ValueForm(
             return Optional.of(exact(number));
         }
         if (!type.isInstance(stored)) {
+            Object converted = CollectionConverter.to(declared, type, stored);
+            if (type.isInstance(converted)) {
+                return Optional.of(converted);
+            }
             throw new IncompatibleTypeException(
                     "the field " + where + " holds a " + stored.getClass().getName()
                             + " where the record wants a " + type.getName() + ": give a component another name when its"

@@ -4,28 +4,35 @@ package org.crdt4j.internal;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/** Finds the components of a Kotlin data class, which are the properties in its primary constructor. */
+/** Finds the components of a Kotlin data class, which are the properties in its primary constructor. An object has none. */
 final class DataClasses {
 
     private DataClasses() {}
 
     static RecordType describe(Class<?> type, KotlinMetadata metadata) {
         Shrinking.checkRules(type);
+        if (metadata.isObject()) {
+            return RecordType.ofObject(type, fieldOf(type, "INSTANCE"));
+        }
         List<RecordPart> parts = new ArrayList<>();
         for (KotlinMetadata.Parameter parameter : metadata.parameters()) {
             Field field = fieldOf(type, parameter.name());
+            Type declared = GenericType.withoutWildcards(Shrinking.typeOf(field));
+            InlineClasses inline = InlineClasses.in(declared);
             parts.add(new RecordPart(
                     parameter.name(),
                     field,
-                    GenericType.withoutWildcards(Shrinking.typeOf(field)),
+                    inline == null ? declared : inline.stored(),
                     List.of(field),
                     parameter.nullness(),
-                    parameter.hasDefault()));
+                    parameter.hasDefault(),
+                    inline));
         }
         if (parts.isEmpty()) {
             throw Shrinking.refusal(type, "its primary constructor is missing");
@@ -52,7 +59,7 @@ final class DataClasses {
     /* Its parameters are those of the primary constructor, one mask for every 32 of them, and a marker that is always null. */
     private static Constructor<?> constructorWithDefaults(Class<?> type, List<RecordPart> parts) {
         List<Class<?>> leading = new ArrayList<>();
-        parts.forEach(part -> leading.add(part.type()));
+        parts.forEach(part -> leading.add(part.parameterType()));
         leading.addAll(Collections.nCopies((parts.size() + Integer.SIZE - 1) / Integer.SIZE, int.class));
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
             List<Class<?>> parameters = Arrays.asList(constructor.getParameterTypes());
@@ -62,6 +69,9 @@ final class DataClasses {
                 return constructor;
             }
         }
-        throw Shrinking.refusal(type, "the constructor for its defaults is missing");
+        throw Shrinking.refusal(
+                type,
+                "the constructor for its defaults is missing. That is so in a local class that captures variables, and if a value"
+                        + " class that wraps a nullable type has a default");
     }
 }

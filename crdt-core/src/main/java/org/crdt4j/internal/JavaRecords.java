@@ -70,7 +70,8 @@ final class JavaRecords {
                 (Type) Objects.requireNonNull(ask(component, "getGenericType")),
                 field == null ? List.of(component) : List.of(component, field),
                 Nullness.UNSPECIFIED,
-                false);
+                false,
+                null);
     }
 
     private static RecordPart rewritten(Class<?> type, Field field) {
@@ -80,7 +81,13 @@ final class JavaRecords {
                 throw Shrinking.refusal(type, "the accessor of " + field.getName() + " has another type");
             }
             return new RecordPart(
-                    field.getName(), accessor, Shrinking.typeOf(field), List.of(field), Nullness.UNSPECIFIED, false);
+                    field.getName(),
+                    accessor,
+                    Shrinking.typeOf(field),
+                    List.of(field),
+                    Nullness.UNSPECIFIED,
+                    false,
+                    null);
         } catch (NoSuchMethodException removed) {
             throw Shrinking.refusal(type, "the accessor of " + field.getName() + " is missing");
         }
@@ -89,7 +96,7 @@ final class JavaRecords {
     private static List<String> namesOfRewritten(Class<?> type, Map<String, Field> fields) {
         List<List<String>> candidates = new ArrayList<>();
         /* Kotlin writes the names of parameters only into its own metadata. */
-        KotlinMetadata.ofDataClass(type).ifPresent(metadata -> candidates.add(metadata.names()));
+        KotlinMetadata.of(type).ifPresent(metadata -> candidates.add(metadata.names()));
         if (candidates.isEmpty()) {
             for (Constructor<?> constructor : type.getDeclaredConstructors()) {
                 candidates.add(namesOfFields(constructor, fields));

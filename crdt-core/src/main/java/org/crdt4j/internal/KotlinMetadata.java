@@ -14,8 +14,9 @@ import org.crdt4j.internal.RecordPart.Nullness;
  * and the class. Names are indexes into {@code d2}. Reading these few fields here spares applications the megabytes of kotlin-reflect.
  *
  * @param parameters the parameters, in their order
+ * @param isObject whether the class is declared with {@code object} instead; then it has no parameters
  */
-record KotlinMetadata(List<Parameter> parameters) {
+record KotlinMetadata(List<Parameter> parameters, boolean isObject) {
 
     record Parameter(String name, Nullness nullness, boolean hasDefault) {}
 
@@ -30,6 +31,7 @@ record KotlinMetadata(List<Parameter> parameters) {
 
     /* bits of the flags */
     private static final int KIND_OF_CLASS = 7 << 6; // 0 for a class, as opposed to an object, an interface or an enum
+    private static final int OBJECT = 5 << 6;
     private static final int IS_DATA = 1 << 10;
     private static final int IS_SECONDARY = 1 << 4;
     private static final int DECLARES_DEFAULT = 1 << 1;
@@ -38,8 +40,8 @@ record KotlinMetadata(List<Parameter> parameters) {
         return parameters.stream().map(Parameter::name).toList();
     }
 
-    /** Reads the metadata of a class; empty if it is not a data class, or if its metadata cannot be read. */
-    static Optional<KotlinMetadata> ofDataClass(Class<?> type) {
+    /** Reads the metadata of a class; empty if it is neither a data class nor an object, or if its metadata cannot be read. */
+    static Optional<KotlinMetadata> of(Class<?> type) {
         for (Annotation annotation : type.getDeclaredAnnotations()) {
             Class<?> kind = annotation.annotationType();
             try {
@@ -63,6 +65,9 @@ record KotlinMetadata(List<Parameter> parameters) {
         Input input = new Input(data.substring(1));
         input.delimited();
         Message type = Message.of(input);
+        if ((type.number(FLAGS) & KIND_OF_CLASS) == OBJECT) {
+            return Optional.of(new KotlinMetadata(List.of(), true));
+        }
         if ((type.number(FLAGS) & (KIND_OF_CLASS | IS_DATA)) != IS_DATA) {
             return Optional.empty();
         }
@@ -77,7 +82,7 @@ record KotlinMetadata(List<Parameter> parameters) {
                 }
             }
         }
-        return Optional.of(new KotlinMetadata(parameters));
+        return Optional.of(new KotlinMetadata(parameters, false));
     }
 
     private static Nullness nullnessOf(Message type) {

@@ -2,12 +2,12 @@
 package org.crdt4j.internal;
 
 import java.lang.annotation.Annotation;
-import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name its name in the source
  * @param source the accessor of a record, or the field of a data class
- * @param genericType its declared type
+ * @param genericType its declared type, with the wrapped classes in the place of value classes
  * @param annotated where its annotations are, by precedence
  * @param nullness what its type says about null
  * @param hasDefault whether Kotlin declares a default for it
+ * @param inline converts the value classes in it; null if it has none
  */
 public record RecordPart(
         String name,
@@ -28,7 +29,8 @@ public record RecordPart(
         Type genericType,
         List<AnnotatedElement> annotated,
         Nullness nullness,
-        boolean hasDefault) {
+        boolean hasDefault,
+        @Nullable InlineClasses inline) {
 
     /** What a type says about null. Java's types and Kotlin's type parameters say nothing. */
     public enum Nullness {
@@ -44,7 +46,16 @@ public record RecordPart(
 
     /** Returns the class of this component. */
     public Class<?> type() {
+        return inline != null ? inline.storedClass() : parameterType();
+    }
+
+    Class<?> parameterType() {
         return source instanceof Method accessor ? accessor.getReturnType() : ((Field) source).getType();
+    }
+
+    /** Returns whether Kotlin declares this component with {@code var}. */
+    public boolean isMutable() {
+        return source instanceof Field && !Modifier.isFinal(source.getModifiers());
     }
 
     /** Returns whether Kotlin declares the type as nullable. */
@@ -71,11 +82,13 @@ public record RecordPart(
     /**
      * Returns the value of this component in an instance.
      *
-     * @throws IllegalArgumentException if the accessor fails
+     * @throws IllegalArgumentException if the accessor fails, or if a value class wraps null
      */
     public @Nullable Object valueIn(Object instance) {
         try {
-            return source instanceof Method accessor ? accessor.invoke(instance) : ((Field) source).get(instance);
+            return source instanceof Method accessor
+                    ? accessor.invoke(instance)
+                    : unwrapped(((Field) source).get(instance));
         } catch (InvocationTargetException thrown) {
             throw new IllegalArgumentException(
                     "the accessor of " + name + " in " + owner().getName() + " has failed", thrown.getCause());
@@ -84,7 +97,18 @@ public record RecordPart(
         }
     }
 
-    void open() {
-        ((AccessibleObject) source).setAccessible(true);
+    private @Nullable Object unwrapped(@Nullable Object property) {
+        if (property == null && nullness == Nullness.NOT_NULL) {
+            throw new IllegalArgumentException(
+                    "cannot store " + owner().getName() + "." + name
+                            + ", which is null although it is not nullable. If its value class wraps null, make the property nullable instead");
+        }
+        return inline == null ? property : InlineClasses.unlessNull(inline.unwrap(), property);
+    }
+
+    /** Returns the argument of the constructor for a value of this component. */
+    @Nullable
+    Object argumentOf(@Nullable Object value) {
+        return inline == null ? value : InlineClasses.unlessNull(inline.wrap(), value);
     }
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.internal;
 
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public final class RecordType {
     private static final PerClass<Optional<KotlinMetadata>> METADATA = new PerClass<>() {
         @Override
         protected Optional<KotlinMetadata> computeValue(Class<?> type) {
-            return KotlinMetadata.ofDataClass(type);
+            return KotlinMetadata.of(type);
         }
     };
 
@@ -35,6 +36,7 @@ public final class RecordType {
     private final List<RecordPart> parts;
     private final Constructor<?> constructor;
     private final @Nullable Constructor<?> withDefaults;
+    private final @Nullable Field instance;
     private final boolean isDataClass;
 
     /**
@@ -43,22 +45,36 @@ public final class RecordType {
      * @param withDefaults Kotlin's constructor that takes masks of the parameters to be replaced by their defaults
      */
     RecordType(Class<?> type, List<RecordPart> parts, @Nullable Constructor<?> withDefaults) {
+        this(type, parts, withDefaults, null);
+    }
+
+    private RecordType(
+            Class<?> type, List<RecordPart> parts, @Nullable Constructor<?> withDefaults, @Nullable Field instance) {
         this.type = type;
         this.parts = List.copyOf(parts);
         this.withDefaults = withDefaults;
+        this.instance = instance;
         isDataClass = !isRecord(type);
         try {
             constructor = type.getDeclaredConstructor(
-                    parts.stream().map(RecordPart::type).toArray(Class<?>[]::new));
+                    parts.stream().map(RecordPart::parameterType).toArray(Class<?>[]::new));
         } catch (NoSuchMethodException removed) {
             throw Shrinking.refusal(type, "its constructor is missing");
         }
+        open(type, withDefaults == null ? List.of(constructor) : List.of(constructor, withDefaults));
+        open(type, instance == null ? List.of() : List.of(instance));
+        open(type, parts.stream().map(part -> (AccessibleObject) part.source()).toList());
+    }
+
+    /** Describes an object of Kotlin as a record without components, whose only instance is in a static field. */
+    static RecordType ofObject(Class<?> type, Field instance) {
+        return new RecordType(type, List.of(), null, instance);
+    }
+
+    /** Makes members of a class accessible. */
+    static void open(Class<?> type, List<? extends AccessibleObject> members) {
         try {
-            constructor.setAccessible(true);
-            if (withDefaults != null) {
-                withDefaults.setAccessible(true);
-            }
-            parts.forEach(RecordPart::open);
+            members.forEach(member -> member.setAccessible(true));
         } catch (RuntimeException inaccessible) {
             throw new IllegalArgumentException(
                     "cannot use " + type.getName() + ": its module has to open its package to org.crdt4j.core",
@@ -75,7 +91,7 @@ public final class RecordType {
     public static boolean isDataClass(Class<?> type) {
         return !isRecord(type)
                 && !type.getName().startsWith("java.")
-                && METADATA.get(type).isPresent();
+                && METADATA.get(type).filter(metadata -> !metadata.isObject()).isPresent();
     }
 
     /** Returns whether a class is a record or a data class. */
@@ -84,7 +100,7 @@ public final class RecordType {
     }
 
     /**
-     * Describes a class.
+     * Describes a class. That may also be an object of Kotlin.
      *
      * @throws IllegalArgumentException if it is neither a record nor a data class, if it is not accessible, or if a shrinker has changed it
      */
@@ -99,8 +115,9 @@ public final class RecordType {
         return DataClasses.describe(
                 type,
                 METADATA.get(type)
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                type.getName() + " is neither a record nor a Kotlin data class. " + Shrinking.REMEDY)));
+                        .orElseThrow(() -> new IllegalArgumentException(type.getName()
+                                + " is neither a record nor a Kotlin data class. Of a sealed type, register each class. "
+                                + Shrinking.REMEDY)));
     }
 
     /** Returns the components, in the order of the constructor's parameters. */
@@ -125,10 +142,11 @@ public final class RecordType {
      * @throws IllegalArgumentException if the values have other classes than the components
      */
     public Object construct(@Nullable Object[] values) throws InvocationTargetException {
-        if (isDataClass) {
-            checkNulls(values, new BitSet());
+        if (!isDataClass) {
+            return call(constructor, values);
         }
-        return call(constructor, values);
+        checkNulls(values, new BitSet());
+        return call(constructor, argumentsOf(values, values.length));
     }
 
     /** Like {@link #construct(Object[])}, but the components at some positions get {@linkplain RecordPart#hasDefault their defaults}. */
@@ -138,7 +156,7 @@ public final class RecordType {
             return construct(values);
         }
         checkNulls(values, defaults);
-        @Nullable Object[] arguments = Arrays.copyOf(values, withDefaults.getParameterCount());
+        @Nullable Object[] arguments = argumentsOf(values, withDefaults.getParameterCount());
         int[] masks = new int[arguments.length - values.length - 1];
         defaults.stream().forEach(index -> masks[index / Integer.SIZE] |= 1 << (index % Integer.SIZE));
         for (int mask = 0; mask < masks.length; mask++) {
@@ -160,6 +178,14 @@ public final class RecordType {
         return part.valueIn(construct(values, position));
     }
 
+    private @Nullable Object[] argumentsOf(@Nullable Object[] values, int length) {
+        @Nullable Object[] arguments = new @Nullable Object[length];
+        for (int index = 0; index < values.length; index++) {
+            arguments[index] = parts.get(index).argumentOf(values[index]);
+        }
+        return arguments;
+    }
+
     /* Kotlin's own checks are missing in private constructors, and R8 may remove them. */
     private void checkNulls(@Nullable Object[] values, BitSet defaults) throws InvocationTargetException {
         for (int index = 0; index < values.length; index++) {
@@ -170,10 +196,9 @@ public final class RecordType {
         }
     }
 
-    private static Object call(Constructor<?> constructor, @Nullable Object[] arguments)
-            throws InvocationTargetException {
+    private Object call(Constructor<?> chosen, @Nullable Object[] arguments) throws InvocationTargetException {
         try {
-            return constructor.newInstance(arguments);
+            return instance != null ? instance.get(null) : chosen.newInstance(arguments);
         } catch (InstantiationException | IllegalAccessException impossible) {
             throw new IllegalStateException(impossible);
         }

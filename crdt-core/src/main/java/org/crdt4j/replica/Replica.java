@@ -732,6 +732,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return new Compaction(automation, state.counters(), replicaLock);
     }
 
+    /** Runs a query that only reads, and sees all objects in one state. It waits for running changes and blocks new ones. */
+    @InternalApi
+    public <R> R readTogether(Supplier<R> query) {
+        return replicaLock.reading(query);
+    }
+
     /** Compacts all objects at once, for a host that knows what its replicas have. Makes no event. */
     @InternalApi
     public void compact(Stability stability) {

@@ -166,7 +166,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     public <T> void updateAny(Class<T> type, UnaryOperator<T> change) {
         object.update(document -> {
             T before = document.readAny(type);
-            T after = change.apply(before);
+            T after = change.apply(document.copyToChange(before));
             object.checkUpdate(trial -> trial.writeAny(before, after));
             document.writeAny(before, after);
         });

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.InsufficientRightsException;
@@ -86,6 +87,12 @@ public final class Space extends RoutedObjects {
     /** Like {@link #update(Consumer)}, and returns a result. */
     public <R> R updateAndGet(Function<? super Transaction, ? extends R> changes) {
         return updateAndGet(ANY_OBJECT, changes);
+    }
+
+    /** Runs a query that only reads, and sees all objects of this space in one state. */
+    @InternalApi
+    public <R> R readTogether(Supplier<R> query) {
+        return with(ANY_OBJECT, replica -> replica.readTogether(query));
     }
 
     /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kotlin
 
+import java.util.Optional
 import kotlin.reflect.KClass
 import org.crdt4j.document.Document
 import org.crdt4j.replica.ReplicatedDocument
@@ -17,9 +18,12 @@ public fun <T : Any> ReplicatedDocument.read(type: KClass<T>): T = read<T> { doc
 /** Returns the document as a [T]; see the function that takes a class. */
 public inline fun <reified T : Any> ReplicatedDocument.read(): T = read(T::class)
 
-/** Like [read], but returns null if the document does not [exist][ReplicatedDocument.exists]. */
+/**
+ * Like [read], but returns null if the document does not [exist][ReplicatedDocument.exists]. It also returns null if a property of a data
+ * class needs a value and has no field, as after one replica has deleted the document while another changed it.
+ */
 public fun <T : Any> ReplicatedDocument.find(type: KClass<T>): T? =
-    read<List<T>> { document: Document -> if (document.isVacant) emptyList() else listOf(document.read(type)) }.firstOrNull()
+    read<Optional<T>> { document: Document -> document.findAny(type.java) }.orElse(null)
 
 /** Returns the document as a [T], or null if it does not [exist][ReplicatedDocument.exists]. */
 public inline fun <reified T : Any> ReplicatedDocument.find(): T? = find(T::class)
@@ -43,7 +47,7 @@ public fun <T : Any> ReplicatedDocument.write(before: T, after: T): Unit = write
 /**
  * Reads the document as a data class or a record, and writes the changes of it as one event.
  *
- * @param change returns the new instance for the current one; it may only read the replica
+ * @param change returns the new instance for the current one, or assigns a `var` and returns the same; it may only read the replica
  */
 public fun <T : Any> ReplicatedDocument.update(type: KClass<T>, change: (T) -> T): Unit = updateAny(type.java, change)
 

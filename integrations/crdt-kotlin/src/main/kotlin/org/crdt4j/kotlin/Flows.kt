@@ -37,17 +37,17 @@ public inline fun <reified T : Any> ReplicatedDocument.watch(): Flow<T?> = watch
 
 /**
  * Returns a flow of the results of a query on several objects: the present result, and another after changes of the objects with a prefix.
- * Successive results may be equal.
+ * Successive results may be equal. The query sees all objects in one state, so never a part of a transaction. Writers wait while it runs.
  *
  * @param prefix the start of the names of all objects that the query reads
- * @param query only reads. If it returns a live view, the flow emits a snapshot of it; for a part of the result, call `snapshot()`
+ * @param query only reads, and only this space. If it returns a live view, the flow emits a snapshot of it; for a part of the result, call `snapshot()`
  */
 public fun <T> Space.watch(prefix: String = "", query: Space.() -> T): Flow<T> =
-    reading({ changed -> onChange(prefix) { changed() } }) { snapshotOf(query()) }
+    reading({ changed -> onChange(prefix) { changed() } }) { readTogether { listOf(snapshotOf(query())) }.single() }
 
 /** Returns a flow of the results of a query on several objects of a replica, like the function for a space. */
 public fun <T> Replica.watch(prefix: String = "", query: Replica.() -> T): Flow<T> =
-    reading({ changed -> onChange(prefix) { changed() } }) { snapshotOf(query()) }
+    reading({ changed -> onChange(prefix) { changed() } }) { readTogether { listOf(snapshotOf(query())) }.single() }
 
 /** Returns a flow of how this space of a client stands to the server. It may skip short-lived statuses. */
 public fun Space.statuses(): Flow<SyncStatus> = latest<SyncStatus> { listener -> sync().onStatus { listener(it) } }

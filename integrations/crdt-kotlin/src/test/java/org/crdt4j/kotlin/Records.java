@@ -37,4 +37,12 @@ public final class Records {
             Optional<List<String>> aliases) {}
 
     public record Settings(String theme, int volume, String motto) {}
+
+    public record Tour(
+            Set<String> visited,
+            @MergeByKey Map<String, Integer> distances,
+            @MergeAs(Kind.REGISTER) List<List<String>> routes,
+            Integer seats) {}
+
+    public record None() {}
 }

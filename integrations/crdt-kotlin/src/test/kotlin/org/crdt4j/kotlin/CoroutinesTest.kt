@@ -2,7 +2,9 @@
 package org.crdt4j.kotlin
 
 import java.util.Optional
+import java.util.function.Consumer
 import java.util.function.Function
+import kotlin.concurrent.thread
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.minutes
 import kotlinx.coroutines.CoroutineStart
@@ -13,6 +15,8 @@ import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.flow.produceIn
 import kotlinx.coroutines.launch
 import org.crdt4j.codec.Codec
+import org.crdt4j.replica.ReplicaObjects
+import org.crdt4j.replica.Transaction
 import org.crdt4j.spaces.SpaceEndpoint
 import org.crdt4j.spaces.Spaces
 import org.crdt4j.spaces.store.MemoryStore
@@ -55,6 +59,37 @@ class CoroutinesTest {
         assertEquals(listOf("milk"), lists.receive())
         assertEquals(emptyList<String>(), first)
         lists.cancel()
+    }
+
+    @Test
+    fun aQuerySeesNoPartOfATransaction() = patiently {
+        val replica = replica()
+        assertEquals(0L, replica.watch { sumDuringATransfer(this, replica::update) }.first())
+        Spaces.builder("app").store(MemoryStore()).open().use { spaces ->
+            val space = spaces.load("bank")
+            assertEquals(0L, space.watch { sumDuringATransfer(this, space::update) }.first())
+            assertNull(space.watch { register<String>("note").value().orElse(null) }.first())
+            space.watch { counter("to").value() }.first { it > 0 }
+            assertEquals(listOf("to"), space.watch { names("t", "", 10) }.first())
+        }
+        replica.watch { names("t").toList() }.first { it == listOf("to") }
+    }
+
+    /* Between its two reads, another thread makes a transaction, or gets as far as it can. */
+    private fun sumDuringATransfer(objects: ReplicaObjects, update: (Consumer<Transaction>) -> Unit): Long {
+        val from = objects.counter("from").value()
+        val transfer = thread {
+            update(
+                Consumer {
+                    it.counter("from").decrement()
+                    it.counter("to").increment()
+                },
+            )
+        }
+        while (transfer.state == Thread.State.RUNNABLE) {
+            Thread.yield()
+        }
+        return from + objects.counter("to").value()
     }
 
     @Test

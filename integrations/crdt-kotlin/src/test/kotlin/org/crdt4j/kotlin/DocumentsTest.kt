@@ -3,6 +3,7 @@ package org.crdt4j.kotlin
 
 import java.util.HexFormat
 import java.util.Optional
+import java.util.SortedSet
 import java.util.UUID
 import org.crdt4j.causality.VersionVector
 import org.crdt4j.codec.ClassHistory
@@ -10,6 +11,7 @@ import org.crdt4j.codec.Codec
 import org.crdt4j.document.Field
 import org.crdt4j.document.Kind
 import org.crdt4j.document.MergeById
+import org.crdt4j.document.MergeByKey
 import org.crdt4j.replica.Replica
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertNull
@@ -30,6 +32,21 @@ class DocumentsTest {
     data class Holder(val held: ValuesTest.Ordinary? = null)
 
     data class Wrapped(val city: ValuesTest.City = ValuesTest.City("Cork"), val count: UInt = 4u)
+
+    data class Shelf(@MergeByKey val jobs: Map<String, Job> = emptyMap(), val home: Address? = null, val name: String = "")
+
+    data class Firm(val office: Address, val staff: Int)
+
+    data class Tick(val id: Int, var done: Boolean = false)
+
+    data class Form(var name: String, val first: Tick?, @MergeById("id") val ticks: List<Tick>, @MergeByKey val byName: Map<String, Tick>)
+
+    data class Specific(val names: ArrayList<String>, val sorted: SortedSet<String>, val counts: HashMap<String, Int>)
+
+    @JvmInline
+    value class Remark(val text: String?)
+
+    data class Remarked(val first: Remark, val others: Set<Remark>)
 
     @JvmRecord
     data class OfEarlierRelease(val settings: Settings)
@@ -169,6 +186,79 @@ class DocumentsTest {
         val refusal = assertThrows<IllegalStateException> { dublin.doc.read<Address>() }
 
         assertTrue("no value for [city]: give the parameter a default" in refusal.message!!, refusal.message)
+    }
+
+    @Test
+    fun whatARemovalLeavesBesideAConcurrentChangeIsAbsent() {
+        dublin.doc.write(Shelf(mapOf("a" to JOB, "b" to JOB), Address("Cork", 1)))
+        dublin.sendTo(madrid)
+        dublin.doc.write(Shelf(mapOf("b" to JOB)))
+        madrid.doc.write(Shelf(mapOf("a" to JOB.copy(visits = 7, owner = "ann"), "b" to JOB), Address("Cork", 2), "top"))
+        exchange(dublin, madrid)
+        assertEquals(Shelf(mapOf("b" to JOB), null, "top"), dublin.doc.read<Shelf>())
+        assertEquals(dublin.doc.read<Shelf>(), madrid.doc.find<Shelf>())
+
+        val again = Shelf(mapOf("a" to JOB.copy(visits = 0, notes = ""), "b" to JOB), Address("Bray"))
+        for (replica in listOf(dublin, madrid)) {
+            replica.doc.update<Shelf> { again }
+            assertEquals(again, replica.doc.read<Shelf>())
+        }
+        exchange(dublin, madrid)
+        assertEquals(again, dublin.doc.read<Shelf>())
+    }
+
+    @Test
+    fun aDocumentThatIsDeletedDuringAChangeIsNotFound() {
+        dublin.doc.write(Firm(Address("Cork", 1), 1))
+        dublin.sendTo(madrid)
+        dublin.doc.delete()
+        madrid.doc.write(Firm(Address("Cork", 2), 2))
+        exchange(dublin, madrid)
+        assertNull(dublin.doc.find<Firm>())
+        assertNull(madrid.doc.find<Firm>())
+
+        madrid.doc.write(Firm(Address("Bray"), 0))
+        assertEquals(Firm(Address("Bray"), 0), madrid.doc.find<Firm>())
+    }
+
+    @Test
+    fun anAssignmentInsideAnUpdateIsWritten() {
+        dublin.doc.write(Form("old", Tick(1), listOf(Tick(2), Tick(3)), mapOf("a" to Tick(4))))
+        dublin.doc.update<Form> { form ->
+            form.name = "new"
+            listOf(form.first!!, form.ticks[0], form.byName.getValue("a")).forEach { it.done = true }
+            form
+        }
+        dublin.doc.update { it.at("ticks").records(Tick::class.java, "id").update(3) { tick -> tick.apply { done = true } } }
+        dublin.sendTo(madrid)
+
+        assertEquals(Form("new", Tick(1, true), listOf(Tick(2, true), Tick(3, true)), mapOf("a" to Tick(4, true))), madrid.doc.read<Form>())
+    }
+
+    @Test
+    fun valueClassesAreStoredAsWhatTheyWrap() {
+        val java = replica(1)
+        dublin.doc.write(TOUR)
+        java.doc.write(JAVA_TOUR)
+
+        assertEquals(java.bytes, dublin.bytes)
+        assertEquals(TOUR, java.doc.read<Tour>())
+    }
+
+    @Test
+    fun aValueClassThatWrapsNullIsRefused() {
+        assertThrows<IllegalArgumentException> { dublin.doc.write(Remarked(Remark(null), emptySet())) }
+        assertThrows<IllegalArgumentException> { dublin.doc.write(Remarked(Remark("good"), setOf(Remark(null)))) }
+        assertEquals(VersionVector.empty(), dublin.version())
+    }
+
+    @Test
+    fun aCollectionHasItsDeclaredClassAtAPeer() {
+        val specific = Specific(arrayListOf("ann"), sortedSetOf("z", "y"), hashMapOf("tea" to 2))
+        dublin.doc.write(specific)
+        dublin.sendTo(madrid)
+
+        assertEquals(specific, madrid.doc.read<Specific>())
     }
 
     @Test

@@ -39,6 +39,23 @@ data class Job(
 
 data class Settings(val theme: String = "light", val volume: Int = 5, val motto: String? = "hello")
 
+@JvmInline
+value class Town(val name: String)
+
+@JvmInline
+value class Route(val towns: List<Town>)
+
+data class Tour(
+    val visited: Set<Town>,
+    @MergeByKey val distances: Map<Town, UInt>,
+    @MergeAs(Kind.REGISTER) val routes: List<Route>,
+    val seats: UInt? = null,
+)
+
+val TOUR = Tour(setOf(Town("Cork")), mapOf(Town("Bray") to 20u), listOf(Route(listOf(Town("Sligo")))), 4u)
+
+val JAVA_TOUR = Records.Tour(setOf("Cork"), mapOf("Bray" to 20), listOf(listOf("Sligo")), 4)
+
 val JOB =
     Job("roof", 3, 2, "leaks", setOf(Thread.State.NEW), listOf(Step("a", "climb")), mapOf("n" to Address("Sligo")), Address("Cork", 2))
 

@@ -28,6 +28,10 @@ class ValuesTest {
 
     data class Box<T>(val content: T)
 
+    data object Nobody
+
+    object Everybody
+
     class Ordinary(val name: String = "")
 
     private fun Codec.write(value: Any): String = HexFormat.of().formatHex(encode(Elements.format(), Elements.copyOf(listOf(value))))
@@ -47,6 +51,20 @@ class ValuesTest {
         assertSameBytes(Point("Cork", "Dublin", 2, null, listOf(7)), Records.Point("Cork", "Dublin", 2, null, listOf(7)))
         assertSameBytes(Settings(volume = 0), Records.Settings("light", 0, "hello"))
         assertEquals(codec<Records.Point>().layouts(), codec<Point>().layouts())
+    }
+
+    @Test
+    fun valueClassesAreStoredAsWhatTheyWrap() {
+        assertSameBytes(TOUR, JAVA_TOUR)
+    }
+
+    @Test
+    fun anObjectIsARecordWithoutComponents() {
+        assertSameBytes(Nobody, Records.None())
+        assertSameBytes(Everybody, Records.None())
+
+        val plain = Codec.builder().register(Nobody::class.java, 100).build().write(Nobody)
+        assertEquals(Nobody, codec<Nobody>().read(plain))
     }
 
     @Test

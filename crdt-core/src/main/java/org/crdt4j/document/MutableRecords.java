@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.internal.RecordPart;
+import org.crdt4j.internal.RecordType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies the data classes of a document that have a {@code var}. An update compares the record that was read with the one that the
+ * application returns, so it would miss an assignment to the former. Values, which are stored whole, are not copied.
+ *
+ * @param changes what the codec declares about the classes of the application
+ */
+@SuppressWarnings("ReferenceEquality") // a part is copied only if one of its own parts is
+record MutableRecords(DeclaredChanges changes) {
+
+    /** Returns an equal record that shares no {@code var} with a record; the record itself if it has none. */
+    Object copyOf(Object record) {
+        RecordType description = RecordType.of(record.getClass());
+        List<Component> components =
+                Policy.ofAny(record.getClass()).under(changes).components();
+        @Nullable Object[] values = new @Nullable Object[components.size()];
+        boolean needsCopy = false;
+        for (int index = 0; index < values.length; index++) {
+            RecordPart part = description.parts().get(index);
+            Object value = part.valueIn(record);
+            values[index] = value == null ? null : copyOf(components.get(index).field(), value);
+            needsCopy |= part.isMutable() || values[index] != value;
+        }
+        try {
+            return needsCopy ? description.construct(values) : record;
+        } catch (InvocationTargetException thrown) {
+            throw new IllegalStateException(
+                    "the constructor of " + record.getClass().getName() + " refuses the components of an instance",
+                    thrown.getCause());
+        }
+    }
+
+    private Object copyOf(FieldForm field, Object value) {
+        if (field.kind() != Kind.DOCUMENT) {
+            return value;
+        }
+        MapForm entries = field.entries();
+        if (entries != null) {
+            return copyOf(entries.values(), (Map<?, ?>) value);
+        }
+        if (value instanceof Optional<?> optional) {
+            return optional.map(this::copyOf);
+        }
+        return field.compound() != null ? copyOfItems((List<?>) value) : copyOf(value);
+    }
+
+    private Object copyOf(FieldForm values, Map<?, ?> map) {
+        Map<Object, Object> copy = new LinkedHashMap<>();
+        boolean differs = false;
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            Object value = copyOf(values, entry.getValue());
+            differs |= value != entry.getValue();
+            copy.put(entry.getKey(), value);
+        }
+        return differs ? Collections.unmodifiableMap(copy) : map;
+    }
+
+    private Object copyOfItems(List<?> items) {
+        List<Object> copy = new ArrayList<>(items.size());
+        boolean differs = false;
+        for (Object item : items) {
+            Object copied = copyOf(item);
+            differs |= copied != item;
+            copy.add(copied);
+        }
+        return differs ? Collections.unmodifiableList(copy) : items;
+    }
+}
