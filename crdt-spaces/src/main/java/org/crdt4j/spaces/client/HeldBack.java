@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -161,25 +162,51 @@ final class HeldBack {
         client.shelf.inSpace(track.space).stream()
                 .filter(work -> !version.covers(work.end()))
                 .forEach(work -> missing(client, work));
-        boolean isAllElseSent = Obstacles.beyond(server, leftOut).covers(version);
         Withdrawal withdrawal = Withdrawal.of(loaded.replica());
         int largest = UploadParts.largest(client);
         List<byte[]> parts = new ArrayList<>(0);
-        for (Work work : leftOut.stream().filter(this::isDue).toList()) {
+        Work divisible = null;
+        for (Work work : inCausalOrder(leftOut.stream().filter(this::isDue).toList())) {
             byte[] push = withdrawal
                     .pushOf(work.identity(), () -> client.spaces.storedMessages(track.space))
                     .orElse(null);
             if (push != null && push.length <= largest) {
                 byPart.put(push, work);
                 parts.add(push);
-            } else if (push != null || isAllElseSent) {
+            } else if (push != null && withdrawal.hasValueAbove(push, largest)) {
                 waitingWork.add(work.mark());
-                if (push == null || !withdrawal.hasValueAbove(push, largest)) {
-                    leftOut.remove(work);
-                }
+            } else if (divisible == null) {
+                divisible = work;
             }
         }
+        /* Such work goes as a state, which has all changes of its objects. Its refusal ends the upload, so all else comes first. */
+        if (divisible != null
+                && parts.isEmpty()
+                && Obstacles.beyond(server, leftOut).covers(version)) {
+            Set<String> objects = divisible.objects();
+            List<Work> together = leftOut.stream()
+                    .filter(work -> !Collections.disjoint(work.objects(), objects))
+                    .toList();
+            together.forEach(this::notTaken);
+            leftOut.removeAll(together);
+        }
         return parts;
+    }
+
+    /* A piece may build on others of its objects. Its base has their events then, so they cannot build on it. */
+    private static Set<Work> inCausalOrder(List<Work> pieces) {
+        Set<Work> ordered = new LinkedHashSet<>();
+        pieces.forEach(work -> addAfterItsBase(work, pieces, ordered));
+        return ordered;
+    }
+
+    private static void addAfterItsBase(Work work, List<Work> pieces, Set<Work> ordered) {
+        if (!ordered.contains(work)) {
+            pieces.stream()
+                    .filter(other -> work.base().get(other.identity()) > 0)
+                    .forEach(other -> addAfterItsBase(other, pieces, ordered));
+            ordered.add(work);
+        }
     }
 
     private boolean isDue(Work work) {

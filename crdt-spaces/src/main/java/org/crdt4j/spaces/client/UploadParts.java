@@ -77,7 +77,7 @@ final class UploadParts {
         }
         List<Work> leftOut = new ArrayList<>(obstacles.held);
         leftOut.removeAll(inseparable(client, track, loaded, obstacles, Obstacles.beyond(beyondWaiting, leftOut)));
-        List<byte[]> work = track.heldBack.dueParts(client, track, loaded, server, leftOut);
+        List<byte[]> work = track.heldBack.dueParts(client, track, loaded, beyondWaiting, leftOut);
         addChanges(client, track, loaded, Obstacles.beyond(beyondWaiting, leftOut));
         track.parts.addAll(work);
         return true;

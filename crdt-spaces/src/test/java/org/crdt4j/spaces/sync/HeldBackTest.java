@@ -395,6 +395,23 @@ final class HeldBackTest {
     }
 
     @Test
+    void piecesThatBuildOnEachOtherGoUpWhetherOrNotTheyNeedParts() {
+        List<Object> photos = new ArrayList<>();
+        for (int count : List.of(1, 1, 3, 1)) {
+            offline(() -> {
+                for (int left = count; left > 0; left--) {
+                    photos.add(LARGE + photos.size());
+                    space.list("photos").add(photos.get(photos.size() - 1));
+                }
+            });
+            sendTheRest();
+        }
+        Space office = upgrade(newer(endpoint -> endpoint.maxMessageBytes(150_000)));
+        assertTrue(photos.equals(office.list("photos").elements()));
+        assertTrue(photos.equals(space.list("photos").elements()));
+    }
+
+    @Test
     void workThatIsDiscardedOrThatARuleRefusesIsNeverSent() {
         offline(() -> {
             space.register("price").assign(GOLD);
@@ -641,6 +658,52 @@ final class HeldBackTest {
         until(() -> setAside().isEmpty());
         done(space.sync().synced());
         assertEquals(1, office().list("photos").size());
+    }
+
+    @Test
+    void aValueCanBeRemovedAfterASnapshotAndBesideChangesOfOthers() {
+        offline(() -> {
+            space.list("list").add(GOLD);
+            space.list("kept").add(GOLD);
+            for (int key = 0; key < 1_000; key++) { // enough for a snapshot
+                space.map("readings").put(key, key);
+            }
+        });
+        sendTheRest();
+        until(() -> file.read("s", 0).snapshot() != null);
+        done(office().confirm(() -> office().list("list").add("seen")));
+        until(() -> space.list("list").size() == 2);
+
+        offline(() -> {
+            space.list("list").clear();
+            done(office().confirm(() -> office().list("list").add("unseen")));
+        });
+        sendTheRest();
+        assertEquals(List.of(Set.of("kept")), setAside());
+        for (Space each : List.of(upgrade(newer(endpoint -> endpoint)), space)) {
+            assertEquals(List.of("unseen"), each.list("list").elements());
+            assertEquals(List.of(GOLD), each.list("kept").elements());
+        }
+    }
+
+    @Test
+    void changesOfRefusedInitialContentMoveToTheContentOfTheServer() {
+        restart(older(this::withRule), () -> {
+            space.initialize(tx -> tx.list("price").add(1));
+            space.list("price").add(2);
+            space.text("note").append("hello");
+        });
+        assertWaits(Kind.RULE);
+        assertEquals(List.of(Set.of("price")), setAside());
+
+        offline(() -> {
+            isPriceProtected = false;
+            done(office().confirm(
+                            () -> office().initialize(tx -> tx.list("price").addAll(List.of(0, 1)))));
+        });
+        done(space.sync().synced());
+        assertEquals(List.of(0, 1, 2), office().list("price").elements());
+        assertEquals(List.of(0, 1, 2), space.list("price").elements());
     }
 
     @Test
