@@ -16,6 +16,7 @@ import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.loaded.DeviceLog;
+import org.crdt4j.spaces.loaded.LargeCopies;
 import org.crdt4j.spaces.loaded.LastChanges;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
@@ -81,6 +82,10 @@ public final class SpaceHost implements Archive.Host {
 
     public StoredClasses classes() {
         return classes;
+    }
+
+    public LargeCopies largeCopies() {
+        return spaces.largeCopies;
     }
 
     public Signals signals() {

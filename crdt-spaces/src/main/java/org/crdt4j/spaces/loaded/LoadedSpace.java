@@ -582,6 +582,11 @@ public final class LoadedSpace extends Cached {
         return tail.weight();
     }
 
+    /** Returns about the size of the log, with its snapshot. */
+    public synchronized long logBytes() {
+        return tail.logBytes();
+    }
+
     /** Records a snapshot that was begun when the tail of the log had some weight. */
     public void snapshotMade(long tailBefore, long bytes) {
         synchronized (this) {

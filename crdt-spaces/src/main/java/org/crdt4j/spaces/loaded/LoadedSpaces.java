@@ -48,6 +48,7 @@ public final class LoadedSpaces {
     public final Cache<String, LoadedSpace> cache;
     public final Writer writer;
     public final Reader reader;
+    public final LargeCopies largeCopies;
 
     private final Settings settings;
     private final Store store;
@@ -71,6 +72,7 @@ public final class LoadedSpaces {
         this.diagnostics = diagnostics;
         this.wiring = wiring;
         losses = new Losses(settings.onLost(), threads.callbacks, diagnostics);
+        largeCopies = new LargeCopies(settings.memory());
         calls = new PendingCalls(threads.callbacks);
         cache = new Cache<>(
                 new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),

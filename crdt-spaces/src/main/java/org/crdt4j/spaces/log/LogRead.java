@@ -123,6 +123,11 @@ public final class LogRead {
         return Withdrawal.of(replica).replacing(replacements).apply(all);
     }
 
+    /** Lets go of the messages, which must not be used afterwards. */
+    public void release() {
+        parts.clear();
+    }
+
     /** Applies all that a replica takes; returns null if that is everything. */
     public @Nullable Refused applyTo(Replica replica) {
         List<Part> left = new ArrayList<>(0);

@@ -29,6 +29,11 @@ public final class LogTail {
         return weight;
     }
 
+    /** Returns about the size of the whole log. */
+    public long logBytes() {
+        return snapshotBytes + weight;
+    }
+
     /** Records a snapshot that was begun when the tail had some weight. */
     public void replaced(long weightBefore, long bytes) {
         snapshotBytes = bytes;

@@ -38,6 +38,7 @@ final class Delivery {
     private @Nullable Turns turns;
     private Turns.@Nullable Turn turn;
     private long endsAt = Long.MAX_VALUE;
+    private boolean isEncodingLarge;
 
     /* what was found: a content that others use too, or messages */
     private Content.@Nullable Key key;
@@ -81,11 +82,12 @@ final class Delivery {
                 }
             }
         }
+        /* Many new devices want the same. Each would otherwise encode its beginning, only to find that it is large. */
+        if (hub.largeDownloads.wasLastWanted(wanted) && !mayEncodeLarge(loaded, wanted, MEDIUM_BYTES)) {
+            return Optional.empty();
+        }
         Optional<ReplicaLog.Download> download = ReplicaLog.of(loaded.replica())
-                .download(
-                        has,
-                        bytes -> bytes <= MEDIUM_BYTES
-                                || enter(hub.largeDownloads, wanted, Math.max(bytes, loaded.heapBytes())));
+                .download(has, bytes -> bytes <= MEDIUM_BYTES || mayEncodeLarge(loaded, wanted, bytes));
         if (download.isEmpty()) {
             return Optional.empty();
         }
@@ -98,6 +100,22 @@ final class Delivery {
         key = wanted.leadingTo(download.get().version());
         messages.addAll(download.get().messages());
         return Optional.of(download.get().version());
+    }
+
+    private boolean mayEncodeLarge(LoadedSpace loaded, Content.Key wanted, long bytes) {
+        if (!enter(hub.largeDownloads, wanted, Math.max(bytes, loaded.heapBytes()))) {
+            return false;
+        }
+        isEncodingLarge = isEncodingLarge || hub.spaces.largeCopies().tryToBeginDownload(wake);
+        return isEncodingLarge;
+    }
+
+    /** Ends an attempt to find and make the changes, whatever its result. */
+    void endAttempt() {
+        if (isEncodingLarge) {
+            isEncodingLarge = false;
+            hub.spaces.largeCopies().endDownload();
+        }
     }
 
     private boolean enter(Turns wanted, Content.Key content, long bytes) {

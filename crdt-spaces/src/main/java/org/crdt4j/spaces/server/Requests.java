@@ -94,7 +94,12 @@ final class Requests {
 
     private void answer(Watch watch, Exchange exchange) {
         Delivery delivery = Objects.requireNonNull(deliveries.get(watch));
-        Exchange.Reply reply = exchange.reply(delivery, CHUNK_BYTES).orElse(null);
+        Exchange.Reply reply;
+        try {
+            reply = exchange.reply(delivery, CHUNK_BYTES).orElse(null);
+        } finally {
+            delivery.endAttempt();
+        }
         hasSeat |= delivery.hasTurn();
         if (reply == null) {
             session.delays.end(watch.space); // it waits for its turn, and not for the database

@@ -82,6 +82,7 @@ final class Turns {
     private long socketBytes;
 
     private volatile boolean isFull;
+    private volatile Content.@Nullable Key lastWanted;
 
     /** Creates turns whose contents have a budget. The sockets get half as much again. */
     Turns(long budget, long mostBytesOfAConnection) {
@@ -93,6 +94,11 @@ final class Turns {
     /** Whether a download is waiting for the budget. */
     boolean isFull() {
         return isFull;
+    }
+
+    /** Whether the last turn that has asked to begin was for some content. */
+    boolean wasLastWanted(Content.Key key) {
+        return key.equals(lastWanted);
     }
 
     /** Returns the content for a key if it is in memory. */
@@ -107,6 +113,7 @@ final class Turns {
      * @param bytes the size of the content, or an estimate
      */
     synchronized boolean enter(Turn turn, Content.Key key, long bytes) {
+        lastWanted = key;
         if (turn.isAdmitted && turn.shared == null) {
             turn.key = key;
             return true;

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Takeovers;
@@ -28,6 +29,7 @@ import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.Jobs;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces long logs by snapshots. They have exactly the changes up to their position: they are made from the store, or from a loaded
@@ -96,6 +98,15 @@ public final class Snapshots {
         boolean isRequired = required.remove(space);
         forget(space);
         LoadedSpace loaded = spaces.cache.peek(space);
+        Subscription turn = spaces.largeCopies.beginSnapshot(loaded == null ? store.size(space) : loaded.logBytes());
+        try {
+            make(space, loaded, isRequired);
+        } finally {
+            turn.close();
+        }
+    }
+
+    private void make(String space, @Nullable LoadedSpace loaded, boolean isRequired) {
         long tail = loaded == null ? 0 : loaded.tail();
         LogRead whole = new LogRead(store, space, 0);
         long bytes = whole.snapshotBytes;
@@ -118,7 +129,10 @@ public final class Snapshots {
             if (unsent == null) {
                 beforeSnapshot.accept(space, whole);
             }
-            Consumer<Replica> compaction = copy -> compact(space, copy);
+            Consumer<Replica> compaction = copy -> {
+                whole.release(); // the copy has all of it now
+                compact(space, copy);
+            };
             List<byte[]> state =
                     unsent == null ? copies.stateOf(space, source, compaction) : unsent.snapshot(compaction);
             if (archive.snapshot(store, space, source.head, Entries.pack(state))) {

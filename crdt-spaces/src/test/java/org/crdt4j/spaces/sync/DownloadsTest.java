@@ -4,6 +4,7 @@ package org.crdt4j.spaces.sync;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.crdt4j.faults.Processes.stored;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -95,6 +96,38 @@ final class DownloadsTest {
         devices.device(() -> "ann", new Cable(server.endpoint()), file);
 
         until(() -> file.marks(SPACE, "download/", "", 1).isEmpty());
+    }
+
+    @Test
+    void aLargeDownloadWaitsForALargeSnapshot_andASmallOneDoesNot() {
+        Server server = devices.server(database, builder -> builder.memory(8 << 20), limits -> limits);
+        Space space = server.space(SPACE);
+        stored(server.space("small"), server.space("small").counter("n")::increment);
+        Line.Held snapshot = server.process().line().holdBefore("snapshot");
+        byte[] photo = new byte[600_000];
+        random.nextBytes(photo);
+        stored(
+                space,
+                () -> space.update(tx -> {
+                    for (int copy = 0; copy < 5; copy++) {
+                        tx.register("photo" + copy).assign(photo);
+                    }
+                }));
+        snapshot.awaitArrival();
+
+        Device ann = devices.device("ann", server);
+        CompletableFuture<Void> large = ann.space(SPACE).sync().synced();
+        until(() -> ann.cable().frames.stream().anyMatch(Frame.Sync.class::isInstance));
+        assertEquals(1, ann.synced("small").counter("n").value());
+        assertTrue(ann.cable().bytesDown.get() < 1_000);
+
+        snapshot.resume();
+        until(() -> {
+            server.tick(Duration.ofMillis(100));
+            return large.isDone();
+        });
+        assertArrayEquals(
+                photo, ann.space(SPACE).<byte[]>register("photo4").value().orElseThrow());
     }
 
     @Test
