@@ -48,7 +48,9 @@ public final class KeystrokesProbe {
                 probe.add(Measure.EDITORS_COLD, PAIR, contender, keystrokes.type(PAIR, counts.cold()));
                 keystrokes.type(PAIR, counts.pairWarmUp());
                 probe.add(Measure.EDITORS_KEYSTROKE, PAIR, contender, keystrokes.type(PAIR, counts.pair()));
-                keystrokes.type(CROWD, counts.crowdWarmUp());
+                // The JVM compiles much again after the first crowd has left, so the warm-up has two documents.
+                keystrokes.type(CROWD, counts.crowdWarmUp() / 2);
+                keystrokes.type(CROWD, counts.crowdWarmUp() / 2);
                 probe.add(Measure.EDITORS_KEYSTROKE, CROWD, contender, keystrokes.type(CROWD, counts.crowd()));
             }
         }
