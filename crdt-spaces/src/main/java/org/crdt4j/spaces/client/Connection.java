@@ -92,6 +92,7 @@ final class Connection {
         if (current == null) {
             open();
         } else {
+            current.isDoubted = true;
             current.probe();
         }
     }
@@ -110,14 +111,19 @@ final class Connection {
         }
     }
 
-    /** Ends the connection or the attempt, and tries again after a pause. */
+    /** Ends the connection or the attempt, and tries again after a pause. There is none if the application has asked for a new connection. */
     void fail(SyncReason reason) {
         if (current == null) {
             return;
         }
         Client.LOGGER.log(failures == 0 ? Level.INFO : Level.DEBUG, "the client is offline: {0}", reason.message());
+        boolean isAskedFor = current.isDoubted;
         close(reason);
         int count = ++failures;
+        if (isAskedFor) {
+            open();
+            return;
+        }
         client.after(pause(count - 1), () -> {
             if (failures == count) {
                 open();
@@ -138,6 +144,9 @@ final class Connection {
 
         @Nullable
         SocketConnection socket;
+
+        /* Whether the application has called reconnect since the last sign of life. This attempt may have the old network or token. */
+        boolean isDoubted;
 
         private int silentBeats;
         private long greetedAt;
@@ -235,7 +244,9 @@ final class Connection {
             post(() -> {
                 silentBeats = 0;
                 messages++;
-                handle(Frames.decode(message));
+                Frame frame = Frames.decode(message);
+                isDoubted &= frame instanceof Frame.Bye;
+                handle(frame);
             });
         }
 

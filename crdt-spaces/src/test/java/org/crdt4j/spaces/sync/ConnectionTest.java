@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -68,6 +69,25 @@ final class ConnectionTest {
             pause.task().run();
         }
         ann.await("list", State.STORED);
+    }
+
+    /* The cable runs no pause by itself, so only the call can lead to the second attempt. */
+    @Test
+    void reconnectDuringAnAttemptThatFailsConnectsWithoutAPause() {
+        CompletableFuture<String> oldToken = new CompletableFuture<>();
+        AtomicInteger asked = new AtomicInteger();
+        devices.expired.add("ann/old");
+        Device ann = devices.device(
+                () -> asked.incrementAndGet() == 1 ? done(oldToken) : "ann/new",
+                new Cable(server.endpoint()),
+                new MemoryStore());
+        until(() -> asked.get() == 1);
+
+        ann.spaces().reconnect();
+        oldToken.complete("ann/old");
+
+        ann.synced("list");
+        assertEquals(2, ann.cable().connections.get());
     }
 
     @Test
