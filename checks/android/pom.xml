@@ -69,6 +69,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- It translates the dex file of R8 to class files. -->
+    <dependency>
+      <groupId>de.femtopedia.dex2jar</groupId>
+      <artifactId>dex-translator</artifactId>
+      <version>2.4.38</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- This has a second copy of ASM, which Robolectric brings. -->
+        <exclusion>
+          <groupId>de.femtopedia.dex2jar</groupId>
+          <artifactId>d2j-external</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- API 35, to compile against as an app does. The tests run on API 26. -->
     <dependency>
       <groupId>org.robolectric</groupId>
@@ -209,6 +223,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- RewrittenClassesTest takes longest, so it starts first. -->
+          <runOrder>reversealphabetical</runOrder>
           <additionalClasspathElements>
             <additionalClasspathElement>${android.tools}/monitor/classes.jar</additionalClasspathElement>
             <additionalClasspathElement>${android.tools}/idling/classes.jar</additionalClasspathElement>

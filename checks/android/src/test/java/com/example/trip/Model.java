@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package com.example.trip;
 
+import com.esotericsoftware.kryo.kryo5.serializers.FieldSerializer.Bind;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.codec.ClassHistory;
@@ -28,7 +29,16 @@ public final class Model {
             Optional<Address> address,
             @MergeAs(Kind.TEXT) String about) {}
 
+    /** The app only reads this, so R8 finds no call of its constructor. */
+    public record Notice(String text, Optional<Author> author) {}
+
+    /** The app names this only as a type argument. */
+    public record Author(String name, int age) {}
+
     public static final class Range {
+        @Bind(variableLengthEncoding = false)
+        public int nights;
+
         public String to = "";
         public String from = "";
     }
@@ -39,7 +49,7 @@ public final class Model {
         return Codec.builder()
                 .register(Item.class, 100)
                 .register(Urgency.class, 101)
-                .register(Range.class, 102, ClassHistory.start("Range.from", "Range.to"))
+                .register(Range.class, 102, ClassHistory.start("Range.from", "Range.nights", "Range.to"))
                 .build();
     }
 }

@@ -3,6 +3,7 @@ package com.example.trip;
 
 import com.example.trip.Model.Address;
 import com.example.trip.Model.Item;
+import com.example.trip.Model.Notice;
 import com.example.trip.Model.Profile;
 import com.example.trip.Model.Range;
 import com.example.trip.Model.Urgency;
@@ -89,6 +90,7 @@ public final class Scenario {
         Range range = new Range();
         range.from = "May";
         range.to = "June";
+        range.nights = 30;
         space.update(all -> {
             all.<Item>movableList("items").add(MILK);
             all.document("profile").write(profile(1, "Hello"));
@@ -107,6 +109,9 @@ public final class Scenario {
         equal(Optional.of("yes"), space.register("answer").value());
         equal(List.of(MILK, TEA), List.copyOf(space.<Item>movableList("items").elements()));
         equal(profile(11, "Hello world"), space.document("profile").read(Profile.class));
+        equal(
+                "Notice[text=Welcome, author=Optional[Author[name=Bob, age=40]]]",
+                space.document("notice").read(Notice.class).toString());
         equal("May", space.<Range>register("range").value().orElseThrow().from);
         equal("Pack \uD83E\uDDF3 today", space.text("notes").toString());
         equal(2L, space.counter("starts").value());

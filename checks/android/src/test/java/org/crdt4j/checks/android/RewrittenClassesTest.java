@@ -3,58 +3,84 @@ package org.crdt4j.checks.android;
 
 import static org.junit.Assert.assertTrue;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.Test;
 
-/** An app after D8 and R8. A JVM cannot run dex files, so the scenario runs on the class files that D8 writes. */
+/** An app after D8 and after R8. A JVM runs the class files that D8 writes, and a translation of the dex file that R8 writes. */
 public class RewrittenClassesTest {
 
-    /* The app has about 1.64 MB. The limit catches further code that R8 cannot drop. */
-    private static final long MAX_DEX_BYTES = 1_650_000;
+    private static final long MAX_DEX_BYTES = 1_500_000;
     private static final Path APP_RULES = Path.of("src/test/proguard/app.pro");
+    /* R8 replaces a field updater by sun.misc.Unsafe, which Android has. */
+    private static final String[] FOR_DEX = {"-Xverify:none", "--add-modules=jdk.unsupported"};
 
+    private static ExecutorService threads;
     private static Tools tools;
-    private static List<Path> app;
+    private static Future<Dex> shrunk;
+    private static Future<Path> library;
+    private static Future<Path> desugared;
 
     @BeforeClass
-    public static void prepare() throws Exception {
+    public static void startTools() throws Exception {
         /* It stays, since the results of the tools help to understand a failure. */
-        Path directory = Files.createTempDirectory(Path.of("target"), "rewritten");
-        tools = new Tools(directory);
-        app = tools.app();
+        tools = new Tools(Files.createTempDirectory(Path.of("target"), "rewritten"));
+        List<Path> app = tools.app();
+        threads = Executors.newFixedThreadPool(2); // R8 takes longer than the other two together
+        shrunk = threads.submit(() -> tools.shrink(app, APP_RULES));
+        library = threads.submit(tools::desugaredLibrary);
+        desugared = threads.submit(() -> tools.desugar(app));
+    }
+
+    @AfterClass
+    public static void stopTools() {
+        if (threads != null) {
+            threads.shutdownNow();
+        }
     }
 
     @Test
     public void desugaredApp_passesTheScenario() throws Exception {
-        List<Path> all = List.of(tools.desugar("D8", app, "--classfile"), tools.desugaredLibrary());
+        List<Path> all = List.of(desugared.get(), library.get());
         try (Server server = Server.ofScenario()) {
             String output = tools.run(all, "com.example.trip.Main", server.address());
-            assertTrue(output, output.contains("The scenario has passed."));
-            assertTrue(output, output.contains("A record extends com.android.tools.r8.RecordTag"));
-            server.checkKotlin(() -> tools.run(all, "com.example.trip.KotlinMain", server.address()));
+            assertLine("The scenario has passed.", output);
+            assertLine("A record extends com.android.tools.r8.RecordTag", output);
+            assertLine("A plain class without a rule is taken.", output);
+            assertLine("An enum without a rule is taken.", output);
+            String unused = server.checkKotlin(() -> tools.run(all, "com.example.trip.KotlinMain", server.address()));
+        }
+    }
+
+    @Test
+    public void shrunkApp_passesTheScenario_andRefusesClassesWithoutARule() throws Exception {
+        List<Path> all = tools.translate(shrunk.get(), library.get());
+        try (Server server = Server.ofScenario()) {
+            String output = tools.run(all, "com.example.trip.Main", server.address(), FOR_DEX);
+            assertLine("The scenario has passed.", output);
+            assertLine("A plain class without a rule is refused: .* -keep class .*", output);
+            assertLine("An enum without a rule is refused: .* -keep class .*", output);
+            output = server.checkKotlin(() -> tools.run(all, "com.example.trip.ShrunkMain", server.address(), FOR_DEX));
+            assertLine("A data class without a rule is refused: .* -keep class .*", output);
         }
     }
 
     @Test
     public void shrunkDex_isSmall() throws Exception {
-        long bytes = dexBytes(tools.desugar("R8", app, "--release", "--pg-conf", APP_RULES));
-        String size = "The app in Java has " + bytes + " bytes of dex after R8, with OkHttp.";
+        int bytes = shrunk.get().size();
+        String size = "The app has " + bytes + " bytes of dex after R8, with OkHttp.";
         System.out.println(size);
-        assertTrue(size, bytes > 0 && bytes <= MAX_DEX_BYTES);
+        assertTrue(size, bytes <= MAX_DEX_BYTES);
     }
 
-    private static long dexBytes(Path archive) throws IOException {
-        try (ZipFile zip = new ZipFile(archive.toFile())) {
-            return zip.stream()
-                    .filter(entry -> entry.getName().endsWith(".dex"))
-                    .mapToLong(ZipEntry::getSize)
-                    .sum();
-        }
+    private static void assertLine(String pattern, String output) {
+        assertTrue(
+                "no line is \"" + pattern + "\":\n" + output, output.lines().anyMatch(line -> line.matches(pattern)));
     }
 }

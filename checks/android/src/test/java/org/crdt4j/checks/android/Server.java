@@ -59,7 +59,7 @@ public final class Server implements AutoCloseable {
                 List.of(Scenario.MILK), List.copyOf(space.movableList("items").elements()));
         assertEquals(Scenario.profile(1, "Hello"), space.document("profile").read(Profile.class));
         Model.Range range = space.<Model.Range>register("range").value().orElseThrow();
-        assertEquals("May to June", range.from + " to " + range.to);
+        assertEquals("May to June, 30", range.from + " to " + range.to + ", " + range.nights);
         assertEquals(Set.of("Leeds"), Set.copyOf(space.set("places").elements()));
         assertEquals(
                 Map.of("tickets", Model.Urgency.LATER),
@@ -79,13 +79,14 @@ public final class Server implements AutoCloseable {
         space.update(all -> {
             all.movableList("items").add(Scenario.TEA);
             all.document("profile").update(Profile.class, old -> Scenario.profile(11, "Hello world"));
+            all.document("notice").write(new Model.Notice("Welcome", Optional.of(new Model.Author("Bob", 40))));
             all.counter("starts").increment();
             all.register("answer").assign("yes");
         });
     }
 
-    /** Runs the app that is written in Kotlin, whose data classes have the components of the server's records. */
-    void checkKotlin(Callable<String> app) throws Exception {
+    /** Runs the app that is written in Kotlin, whose data classes have the components of the server's records; returns its output. */
+    String checkKotlin(Callable<String> app) throws Exception {
         Space space = spaces.space("kotlin");
         space.movableList("items").add(Scenario.TEA);
         String output = app.call();
@@ -96,6 +97,7 @@ public final class Server implements AutoCloseable {
         assertEquals(
                 new Model.Address("High Street", "York"),
                 space.document("address").read(Model.Address.class));
+        return output;
     }
 
     public URI address() {

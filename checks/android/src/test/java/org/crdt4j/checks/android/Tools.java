@@ -22,6 +22,8 @@ final class Tools {
     /* Maven has copied them here. */
     private static final Path HOME = Path.of("target", "tools").toAbsolutePath();
 
+    private static final Path PLATFORM_RULES = Path.of("src/test/proguard/platform.pro");
+
     /* a class of each library of the app */
     private static final List<String> LIBRARIES = List.of(
             "org.crdt4j.replica.Replica",
@@ -37,9 +39,19 @@ final class Tools {
             "kotlinx.coroutines.Job");
 
     private final Path directory;
+    private final Path platform;
+    private final Path desugaring;
 
-    Tools(Path directory) {
+    Tools(Path directory) throws Exception {
         this.directory = directory;
+        platform = directory.resolve("platform.jar");
+        Platform.write(locationOf("android.app.Activity"), platform);
+        desugaring = directory.resolve("desugar.json");
+        try (ZipFile jar = new ZipFile(
+                        HOME.resolve("desugar_jdk_libs_configuration.jar").toFile());
+                InputStream in = jar.getInputStream(jar.getEntry("META-INF/desugar/d8/desugar.json"))) {
+            Files.copy(in, desugaring);
+        }
     }
 
     /** Returns the jars of the app and of its libraries, which have their rules for R8 in them. */
@@ -68,49 +80,52 @@ final class Tools {
         return jar;
     }
 
-    /** Runs D8, R8 or L8, and returns the archive that it has written. */
-    Path compile(String tool, List<Path> inputs, Object... options) throws Exception {
-        Path output = Files.createTempFile(directory, tool, ".jar");
-        List<Object> arguments = new ArrayList<>(List.of(options));
-        arguments.addAll(List.of("--output", output, "--lib", System.getProperty("java.home")));
-        arguments.addAll(List.of("--lib", locationOf("android.app.Activity")));
-        arguments.addAll(inputs);
-        String unused = tool(tool, arguments);
-        return output;
-    }
-
-    /** Like {@link #compile}, and rewrites what API 26 lacks. */
-    Path desugar(String tool, List<Path> inputs, Object... options) throws Exception {
-        Path configuration = directory.resolve("desugar.json");
-        try (ZipFile jar = new ZipFile(
-                        HOME.resolve("desugar_jdk_libs_configuration.jar").toFile());
-                InputStream in = jar.getInputStream(jar.getEntry("META-INF/desugar/d8/desugar.json"))) {
-            Files.write(configuration, in.readAllBytes());
-        }
-        List<Object> all = new ArrayList<>(List.of(options));
-        all.addAll(List.of("--min-api", 26, "--desugared-lib", configuration));
-        return compile(tool, inputs, all.toArray());
+    /** Returns the class files that D8 writes, as for a debug build. */
+    Path desugar(List<Path> app) throws Exception {
+        return compile("D8", app, "--classfile");
     }
 
     /** Returns the classes of the JDK that core library desugaring adds to an app. */
     Path desugaredLibrary() throws Exception {
-        return desugar(
+        return compile(
                 "L8",
                 List.of(HOME.resolve("desugar_jdk_libs.jar"), HOME.resolve("desugar_jdk_libs_configuration.jar")),
                 "--classfile");
     }
 
-    private String tool(String name, List<Object> arguments) throws Exception {
-        return java(
-                List.of("-Xms3g", "-Xmx3g", "-XX:ReservedCodeCacheSize=240m"),
+    /** Runs R8 as for a release build. Gradle always asks for a mapping file; without one, R8 leaves all line numbers in the dex file. */
+    Dex shrink(List<Path> app, Path rules) throws Exception {
+        Path mapping = directory.resolve("mapping.txt");
+        return new Dex(compile(
+                "R8", app, "--release", "--pg-conf", rules, "--pg-conf", PLATFORM_RULES, "--pg-map-output", mapping));
+    }
+
+    /** Returns the class path for a dex file. R8 may have merged a class with one that implements an interface of Android. */
+    List<Path> translate(Dex dex, Path desugaredLibrary) throws IOException {
+        Path jar = directory.resolve("translated.jar");
+        dex.translate(jar, desugaredLibrary);
+        return List.of(jar, desugaredLibrary, platform);
+    }
+
+    private Path compile(String tool, List<Path> inputs, Object... options) throws Exception {
+        Path output = directory.resolve(tool + ".jar");
+        List<Object> arguments = new ArrayList<>(List.of(options));
+        arguments.addAll(
+                List.of("--min-api", 26, "--desugared-lib", desugaring, "--lib", platform, "--output", output));
+        arguments.addAll(inputs);
+        String unused = java(
+                List.of("-Xms2g", "-Xmx3g", "-Xmn1500m", "-XX:ReservedCodeCacheSize=240m"),
                 List.of(HOME.resolve("r8.jar")),
-                "com.android.tools.r8." + name,
+                "com.android.tools.r8." + tool,
                 arguments);
+        return output;
     }
 
     /** Runs a program on a JVM without the modules that Android lacks, such as {@code java.net.http}, and returns its output. */
-    String run(List<Path> classes, String main, Object argument) throws Exception {
-        return java(List.of("--limit-modules", "java.base,java.logging"), classes, main, List.of(argument));
+    String run(List<Path> classes, String main, Object argument, String... options) throws Exception {
+        List<String> all = new ArrayList<>(List.of("--limit-modules", "java.base,java.logging"));
+        all.addAll(List.of(options));
+        return java(all, classes, main, List.of(argument));
     }
 
     private String java(List<String> options, List<Path> classes, String main, List<Object> arguments)
