@@ -2,8 +2,8 @@
 -keepattributes Signature,*Annotation*,MethodParameters,InnerClasses,EnclosingMethod
 
 # The records of the application keep their components. Nothing shows that a record has lost all of them.
--keep,allowshrinking class !org.crdt4j.**,** extends java.lang.Record
--keepclassmembers class !org.crdt4j.**,** extends java.lang.Record {
+# Those that seem unused stay too: R8 would remove a record that is only a type argument, and turn Optional<Author> into Optional<Object>.
+-keep class !org.crdt4j.**,** extends java.lang.Record {
     !static <fields>;
     <init>(...);
     public !static *** *();
