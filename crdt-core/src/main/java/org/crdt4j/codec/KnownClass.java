@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.internal.Shrinking;
 import org.crdt4j.platform.Reflection;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,8 @@ sealed interface KnownClass extends ValueFormat<Object> permits EnumClass, Recor
             throw new IllegalArgumentException(
                     type.getName() + " is neither an enum, nor a record, nor a plain class of your own: register the"
                             + " classes of the values themselves, or say how it is written and read: "
-                            + "register(" + type.getSimpleName() + ".class, " + id + ", writer, reader)");
+                            + "register(" + type.getSimpleName() + ".class, " + id + ", writer, reader)"
+                            + Shrinking.remedyOnAndroid());
         }
         return PlainClass.of(type, id, history);
     }

@@ -5,6 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
+import org.crdt4j.platform.VirtualMachine;
 
 /** Refuses classes from which a shrinker such as R8 has removed what determines their stored form. */
 public final class Shrinking {
@@ -23,6 +24,11 @@ public final class Shrinking {
     @Kept
     static final class Probe {
         private Probe() {}
+    }
+
+    /** Returns the end of a message that refuses a plain class. R8 may remove its constructor, and then makes the class abstract. */
+    public static String remedyOnAndroid() {
+        return VirtualMachine.isAndroid() ? ". " + REMEDY : "";
     }
 
     static IllegalArgumentException refusal(Class<?> type, String problem) {

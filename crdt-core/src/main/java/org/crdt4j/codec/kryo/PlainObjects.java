@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Shrinking;
 import org.crdt4j.platform.Reflection;
 
 /** Reads and writes the objects of one plain class, field by field. Immutable and thread-safe. */
@@ -50,7 +51,7 @@ public final class PlainObjects {
                     type.getName()
                             + " needs a constructor without parameters, which may be private; or make it a record,"
                             + " or give it a codec of its own: register(" + type.getSimpleName()
-                            + ".class, id, writer, reader)",
+                            + ".class, id, writer, reader)" + Shrinking.remedyOnAndroid(),
                     none);
         } catch (RuntimeException inaccessible) {
             if (!Reflection.isInaccessible(inaccessible)) {
