@@ -16,7 +16,8 @@ import org.junit.Test;
 /** An app after D8 and after R8. A JVM runs the class files that D8 writes, and a translation of the dex file that R8 writes. */
 public class RewrittenClassesTest {
 
-    private static final long MAX_DEX_BYTES = 1_570_000;
+    /* The app has about 1.53 MB. The limit catches further code that R8 cannot drop. */
+    private static final long MAX_DEX_BYTES = 1_555_000;
     private static final Path APP_RULES = Path.of("src/test/proguard/app.pro");
     /* R8 replaces a field updater by sun.misc.Unsafe, which Android has. */
     private static final String[] FOR_DEX = {"-Xverify:none", "--add-modules=jdk.unsupported"};
