@@ -83,10 +83,11 @@ public final class UploadCheck {
         return events.snapshot();
     }
 
+    /* It decodes as the check of the content does, which refuses the unknown values that a document would otherwise keep. */
     private boolean isReadable(Message.Row row) {
         try {
             checkPlain(row.content());
-            ObjectDelta<?, ?, ?> unused = ObjectDelta.decode(row, entryOf(row).type(), state.codec());
+            Set<ReplicaId> unused = EventWatch.originsIn(entryOf(row).type().format(), row.content(), state.codec());
             return true;
         } catch (CrdtException refusal) {
             return !(refusal instanceof IncompatibleTypeException);

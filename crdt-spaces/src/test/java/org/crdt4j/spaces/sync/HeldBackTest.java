@@ -498,7 +498,13 @@ final class HeldBackTest {
             usage(
                     (o, n, v) -> o.operations(n, MovableTree.type())
                             .update(it -> it.contains("node") ? it.rename("node", v) : it.addTop("node", v)),
-                    (o, n, v) -> o.operations(n, MovableTree.type()).update(it -> it.rename("node", "new"))));
+                    (o, n, v) -> o.operations(n, MovableTree.type()).update(it -> it.rename("node", "new"))),
+            usage(
+                    (o, n, v) ->
+                            o.document(n).update(it -> it.at("page", "badge").assign(v)),
+                    (o, n, v) ->
+                            o.document(n).update(it -> it.at("page", "badge").assign("new")),
+                    (o, n, v) -> o.document(n).update(it -> it.at("page").remove())));
 
     /* Makes a step in the space, and in a replica that has no server. */
     private void make(Replica model, Step step, String name, Object value) {
