@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.node.Faults.Incident;
 import org.crdt4j.replica.BrokenRules;
@@ -35,8 +37,7 @@ final class ClusterSimulationTest {
         long frames = 0;
         long withOperator = 0;
         Map<Incident, Integer> incidents = new EnumMap<>(Incident.class);
-        for (long seed = first; seed < end; seed++) {
-            ClusterSchedule.Story story = run(seed);
+        for (ClusterSchedule.Story story : runInParallel(first, end)) {
             updates += story.updates();
             frames += story.frames();
             withOperator += Math.min(1, story.retired());
@@ -52,6 +53,13 @@ final class ClusterSimulationTest {
         }
     }
 
+    private static List<ClusterSchedule.Story> runInParallel(long first, long end) {
+        return LongStream.range(first, end)
+                .parallel()
+                .mapToObj(ClusterSimulationTest::run)
+                .toList();
+    }
+
     private static ClusterSchedule.Story run(long seed) {
         try {
             return ClusterSchedule.run(seed, null);
@@ -62,9 +70,10 @@ final class ClusterSimulationTest {
 
     @Test
     void sameSeed_isTheSameStoryBitForBit() {
-        for (long seed = 0; seed < 5; seed++) {
+        List<ClusterSchedule.Story> besideOthers = runInParallel(0, 5);
+        for (int seed = 0; seed < 5; seed++) {
             ClusterSchedule.Story story = run(seed);
-            assertEquals(story, run(seed), "seed " + seed);
+            assertEquals(story, besideOthers.get(seed), "seed " + seed);
             assertNotEquals(story.traceHash(), run(seed + 1).traceHash());
         }
     }
