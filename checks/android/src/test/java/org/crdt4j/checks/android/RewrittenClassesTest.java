@@ -77,7 +77,7 @@ public class RewrittenClassesTest {
         int bytes = shrunk.get().size();
         String size = "The app has " + bytes + " bytes of dex after R8, with OkHttp.";
         System.out.println(size);
-        assertTrue(size, bytes <= MAX_DEX_BYTES);
+        assertTrue(size, bytes > 0 && bytes <= MAX_DEX_BYTES);
     }
 
     private static void assertLine(String pattern, String output) {
