@@ -10,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,10 +36,11 @@ final class StoredDirectoriesTest {
                 "0.1.0-first", "0.1.0-clean", "0.1.0-crashed", "0.1.0-generations", "0.1.0-killed", "0.1.0-torn",
                 "0.2.0-clean", "0.2.0-crashed", "0.2.0-generations", "0.2.0-killed", "0.2.0-torn", "0.2.0-pieces",
                 "0.3.0-clean", "0.3.0-crashed", "0.3.0-generations", "0.3.0-killed", "0.3.0-torn", "0.3.0-pieces",
-                "0.3.0-compacted"
+                "0.4.0-clean", "0.4.0-crashed", "0.4.0-generations", "0.4.0-killed", "0.4.0-torn", "0.4.0-pieces",
+                "0.3.0-compacted", "0.4.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
-        unzip(name + ".zip");
+        Recordings.unzip(name + ".zip", directory);
         for (int opened = 1; opened <= 2; opened++) {
             try (Replica replica = program.open(directory, name)) {
                 assertValues(name + ".txt", replica, "opened " + opened + " times");
@@ -55,7 +53,7 @@ final class StoredDirectoriesTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
     void exportedByARelease_isImportedWithEqualValues(ReleasedVersion release) throws IOException {
         Path file = directory.resolve("export");
-        try (InputStream export = resource(release + "-export.bin")) {
+        try (InputStream export = Recordings.open(release + "-export.bin")) {
             Files.copy(export, file);
         }
         try (Replica replica = program.replica("importer", "").open()) {
@@ -68,7 +66,7 @@ final class StoredDirectoriesTest {
     /** Compares the objects that the release has printed; later ones have more. */
     private void assertValues(String printed, Replica replica, String when) throws IOException {
         Map<String, String> values = program.values(replica);
-        try (InputStream text = resource(printed)) {
+        try (InputStream text = Recordings.open(printed)) {
             for (String line : new String(text.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1)) {
                 if (!line.isEmpty()) {
                     String[] nameAndValue = line.split(" = ", 2);
@@ -76,17 +74,5 @@ final class StoredDirectoriesTest {
                 }
             }
         }
-    }
-
-    private void unzip(String name) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(resource(name))) {
-            for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
-                Files.copy(zip, directory.resolve(file.getName()));
-            }
-        }
-    }
-
-    private static InputStream resource(String name) {
-        return Objects.requireNonNull(StoredDirectoriesTest.class.getResourceAsStream(name), name);
     }
 }
