@@ -4,7 +4,7 @@
 
   <groupId>org.crdt4j</groupId>
   <artifactId>crdt4j-parent</artifactId>
-  <version>0.4.0-SNAPSHOT</version>
+  <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>crdt4j</name>
@@ -68,8 +68,10 @@
 
     <!-- The share of their random cases that tests run, see org.crdt4j.house.Scale. The profile "full" runs all. -->
     <crdt4j.scale>0.3</crdt4j.scale>
-    <!-- Tags of tests. The profile "full" runs the slow ones, "thorough" and "browser" those with their names. -->
-    <tests.excluded>browser | slow | thorough</tests.excluded>
+    <!-- Tags of tests. The profile "gate" adds the slow ones, "full" also the long ones, "thorough" and "browser" those with their names. -->
+    <tests.excluded>browser | long | slow | thorough</tests.excluded>
+    <!-- The released jars that run beside today's classes: "newest" or "all". Every build opens the stored data of all releases. -->
+    <crdt4j.releases>newest</crdt4j.releases>
 
     <!-- The compiler checks Javadoc comments in every build; -Dmaven.javadoc.skip=false also makes the jars. -->
     <doclint>all/protected,-missing</doclint>
@@ -383,7 +385,7 @@
               <arg>-Xdoclint/package:${doclint.packages}</arg>
               <arg>-Werror</arg>
             </compilerArgs>
-            <!-- The profile "full" turns these on: they take several times as long as the compiler. -->
+            <!-- The profile "lint" turns these on: they take several times as long as the compiler. -->
             <annotationProcessorPaths>
               <path>
                 <groupId>com.google.errorprone</groupId>
@@ -420,6 +422,7 @@
             <argLine>${tests.jvm} @{coverage.argLine} -Dkryo.unsafe=false</argLine>
             <systemPropertyVariables>
               <crdt4j.scale>${crdt4j.scale}</crdt4j.scale>
+              <crdt4j.releases>${crdt4j.releases}</crdt4j.releases>
               <crdt4j.checkLocks>true</crdt4j.checkLocks>
             </systemPropertyVariables>
             <!-- Test classes run in several processes, each class in one. -->
@@ -604,7 +607,6 @@
         <module>checks/portability</module>
         <module>checks/processes</module>
         <module>checks/released</module>
-        <module>checks/spring-boot-3</module>
         <module>benchmarks</module>
       </modules>
     </profile>
@@ -741,16 +743,32 @@
       </activation>
       <properties>
         <crdt4j.scale>1</crdt4j.scale>
+        <crdt4j.releases>all</crdt4j.releases>
         <tests.excluded>browser</tests.excluded>
       </properties>
     </profile>
     <profile>
-      <!-- What the CI checks: the slow tests too, all random cases, Error Prone and NullAway. -->
+      <!-- The tests of .ci/run: also the slow ones, which guard a promise. -->
+      <id>gate</id>
+      <properties>
+        <tests.excluded>browser | long | thorough</tests.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The tests of .ci/long: also the slow and the long ones, with all random cases and the jars of all releases. -->
       <id>full</id>
+      <modules>
+        <module>checks/spring-boot-3</module>
+      </modules>
       <properties>
         <crdt4j.scale>1</crdt4j.scale>
+        <crdt4j.releases>all</crdt4j.releases>
         <tests.excluded>browser | thorough</tests.excluded>
       </properties>
+    </profile>
+    <profile>
+      <!-- Error Prone and NullAway on the source. -->
+      <id>lint</id>
       <build>
         <pluginManagement>
           <plugins>
@@ -765,6 +783,20 @@
                   <arg>-Xplugin:ErrorProne -Xep:ReferenceEquality:OFF -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
                 </compilerArgs>
               </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Error Prone on the tests. -->
+      <id>lint-tests</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
               <executions>
                 <execution>
                   <id>default-testCompile</id>
@@ -797,10 +829,12 @@
       <!-- Twenty times as many histories, schedules, mutants and kills as in "full", sets of ten million elements, and jcstress. -->
       <id>thorough</id>
       <modules>
+        <module>checks/spring-boot-3</module>
         <module>checks/stress</module>
       </modules>
       <properties>
         <crdt4j.scale>20</crdt4j.scale>
+        <crdt4j.releases>all</crdt4j.releases>
         <crdt4j.minutes>20</crdt4j.minutes>
         <tests.excluded>browser</tests.excluded>
         <coverage.argLine>-Xmx6g</coverage.argLine>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.crdt4j</groupId>
     <artifactId>crdt4j-parent</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.5.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -70,6 +70,12 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The shared sources need it to compile. -->
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -79,13 +85,14 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>add-postgres-cluster</id>
+            <id>add-releases-and-postgres</id>
             <phase>generate-test-sources</phase>
             <goals>
               <goal>add-test-source</goal>
             </goals>
             <configuration>
               <sources>
+                <source>${project.basedir}/../../crdt-core/src/test-support/java</source>
                 <source>${project.basedir}/../../integrations/crdt-jdbc/src/test-support/java</source>
               </sources>
             </configuration>

@@ -25,10 +25,32 @@ import java.util.stream.Stream;
 public enum ReleasedVersion {
     V0_1_0,
     V0_2_0,
-    V0_3_0;
+    V0_3_0,
+    V0_4_0;
 
     /* Loading the library takes longer than most tests, so programs with the same interface share its classes. */
     private static final Map<List<?>, Loader> LOADERS = new ConcurrentHashMap<>();
+
+    /**
+     * Returns the releases whose jars run beside today's classes, the oldest first. With {@code -Dcrdt4j.releases=newest}, which is the
+     * default of the build, that is only the newest, so that the time of a build does not grow with each release.
+     *
+     * @param since the first release that has what the test needs
+     */
+    public static List<ReleasedVersion> live(ReleasedVersion since) {
+        List<ReleasedVersion> all = since(since);
+        String selected = System.getProperty("crdt4j.releases", "all");
+        return switch (selected) {
+            case "all" -> all;
+            case "newest" -> List.of(all.get(all.size() - 1));
+            default -> throw new IllegalArgumentException("crdt4j.releases is all or newest, but not " + selected);
+        };
+    }
+
+    /** {@return the given release and all later ones} */
+    public static List<ReleasedVersion> since(ReleasedVersion first) {
+        return Stream.of(values()).filter(release -> release.isAtLeast(first)).toList();
+    }
 
     /**
      * Makes an object of a program that runs on the released classes.

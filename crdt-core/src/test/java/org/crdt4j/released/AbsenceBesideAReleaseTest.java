@@ -10,7 +10,6 @@ import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A release before 0.3.0 takes a provisional retirement for a final one. It refuses the pushes of a member that returns, and gets its changes
@@ -30,7 +29,7 @@ final class AbsenceBesideAReleaseTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @LiveReleases
     void oldReplica_hasTheSameVersions_andGetsTheChangesOfAMemberThatReturns(ReleasedVersion release) {
         AnyReplica old = release.start(AnyReplica.class, ReplicaProgram.class);
         old.open(1);

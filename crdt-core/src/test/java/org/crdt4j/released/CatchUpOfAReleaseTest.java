@@ -11,11 +11,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A replica of a released version understands replayed pushes, and the receipts of a scan. */
 @ParameterizedClass
-@EnumSource(ReleasedVersion.class)
+@LiveReleases
 final class CatchUpOfAReleaseTest {
     private static final int ORDERS = 150;
 

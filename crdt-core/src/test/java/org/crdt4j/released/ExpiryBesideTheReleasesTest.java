@@ -36,7 +36,7 @@ final class ExpiryBesideTheReleasesTest {
 
     @Test
     void whatHasExpired_isRemovedAtAnOldReplica() {
-        for (ReleasedVersion version : ReleasedVersion.values()) {
+        for (ReleasedVersion version : ReleasedVersion.live(ReleasedVersion.V0_1_0)) {
             AnyReplica old = old(version);
             old.add("cart/ann", "tea");
             String empty = old.set("cart/nobody");
@@ -53,7 +53,7 @@ final class ExpiryBesideTheReleasesTest {
 
     @Test
     void concurrentReclaims_passThroughAnOldReplica() {
-        for (ReleasedVersion version : ReleasedVersion.values()) {
+        for (ReleasedVersion version : ReleasedVersion.live(ReleasedVersion.V0_1_0)) {
             AnyReplica old = old(version);
             Replica eu = today(2, old);
             Replica us = today(3, old);

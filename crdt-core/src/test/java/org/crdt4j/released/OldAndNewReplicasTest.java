@@ -10,11 +10,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes of a cluster are upgraded one by one, so replicas of a released version and of today's exchange messages. */
 @ParameterizedClass
-@EnumSource(ReleasedVersion.class)
+@LiveReleases
 final class OldAndNewReplicasTest {
     @Parameter
     private ReleasedVersion release;

@@ -38,7 +38,7 @@ final class ReleasedMessagesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @LiveReleases
     void theRelease_stillWritesThem(ReleasedVersion release) throws Exception {
         assertArrayEquals(resource(release + MESSAGES), write(release));
     }

@@ -10,7 +10,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A released replica ignores the stamps of a replica with a storage, and passes on its rows without them. */
 final class RestoreBesideAReleaseTest {
@@ -41,7 +40,7 @@ final class RestoreBesideAReleaseTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @LiveReleases
     void ordinaryRestarts_areNoForkForAnyReplica(ReleasedVersion version) {
         AnyReplica old = start(version);
         Replica behindOld = Replica.builder("us").open();
@@ -70,7 +69,7 @@ final class RestoreBesideAReleaseTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @LiveReleases
     void unsentWritesOfARestoredReplica_moveWhenAReleasedPeerKnowsTheirNumbers(ReleasedVersion version) {
         AnyReplica old = start(version);
         InMemoryStorage backup = new InMemoryStorage();

@@ -10,7 +10,6 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** 0.1.0 and 0.2.0 keep one type under a name and refuse the other. That must not hold up, or take anything from, today's replicas. */
 final class TypeConflictBesideAReleaseTest {
@@ -44,7 +43,7 @@ final class TypeConflictBesideAReleaseTest {
     }
 
     @ParameterizedTest
-    @EnumSource(ReleasedVersion.class)
+    @LiveReleases
     void todaysReplicaGetsBoth_andTheOldOnesGoOnWithTheirOwn(ReleasedVersion version) {
         AnyReplica ofSet = start(version, 1);
         AnyReplica ofCounter = start(version, 2);
@@ -67,7 +66,7 @@ final class TypeConflictBesideAReleaseTest {
     }
 
     @ParameterizedTest
-    @EnumSource(ReleasedVersion.class)
+    @LiveReleases
     void oldReplicaCatchesUp_onceTheOtherTypeIsDeletedAndDropped(ReleasedVersion version) {
         AnyReplica old = start(version, 1);
         old.add("cart", "milk");
@@ -84,7 +83,7 @@ final class TypeConflictBesideAReleaseTest {
     }
 
     @ParameterizedTest
-    @EnumSource(ReleasedVersion.class)
+    @LiveReleases
     void oldReplicaThatTakesALatePushForADuplicate_removesNothingHere(ReleasedVersion version) {
         AnyReplica old = start(version, 1);
         List<byte[]> pushes = new ArrayList<>();

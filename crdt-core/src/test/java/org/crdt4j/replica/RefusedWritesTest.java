@@ -18,6 +18,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.released.AnyReplica;
+import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.released.ReplicaProgram;
 import org.crdt4j.replica.compat.RefusalNotice;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A writer learns that a peer refuses its changes, whichever way they travel. */
 class RefusedWritesTest {
@@ -164,7 +164,7 @@ class RefusedWritesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @LiveReleases
     void releasedReplica_ignoresANotice(ReleasedVersion release) {
         AnyReplica old = release.start(AnyReplica.class, ReplicaProgram.class);
         old.open(2);

@@ -63,6 +63,9 @@ public interface AnySpaces extends AutoCloseable {
     /** Returns the state of a client's synchronisation, followed by {@code unsent} if it has such changes. */
     String status(String space);
 
+    /** Returns the message with which each piece of a client's work was set aside. It needs 0.4.0. */
+    List<String> reasonsOfSetAsideWork(String space);
+
     /** Shows this client to the others, and returns those that it sees now. */
     List<String> meet(String space);
 

@@ -9,11 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -24,12 +21,8 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Verdict;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,81 +31,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @ParameterizedClass(name = "{0}, server of today: {1}")
 @MethodSource("releasesAndServers")
-final class ClientsAcrossVersionsTest {
-    private static final String LIST = "list/family";
-
-    private final Processes processes = new Processes();
-
-    @Parameter(0)
-    ReleasedVersion release;
-
-    @Parameter(1)
-    boolean isServerUpgraded;
-
-    @TempDir
-    Path directory;
-
-    private AnySpaces server;
+final class ClientsAcrossVersionsTest extends ServerWithClients {
 
     static Stream<Arguments> releasesAndServers() {
-        return Processes.releases().stream()
-                .flatMap(release -> Stream.of(Arguments.of(release, false), Arguments.of(release, true)));
-    }
-
-    @BeforeEach
-    void startServer() {
-        startServer(isServerUpgraded);
-    }
-
-    private void startServer(boolean ofToday) {
-        if (server != null) {
-            server.close();
-        }
-        server = (ofToday ? processes.ofToday() : processes.of(release))
-                .serve("server", directory.resolve("server.db").toString());
-    }
-
-    @AfterEach
-    void close() {
-        processes.close();
-    }
-
-    private AnySpaces oldClient(String user, int port) {
-        return processes.of(release).connect(user, directory.resolve(user + ".db"), port);
-    }
-
-    private AnySpaces todaysClient(String user, int port) {
-        return processes.ofToday().connect(user, directory.resolve(user + ".db"), port);
-    }
-
-    /** The file has what the released server has confirmed, also changes of others, and unsent changes in two spaces. */
-    @Test
-    void fileWithUnsentChanges_isUploadedAfterTheUpgrade() {
-        startServer(false);
-        server.fill(LIST);
-        try (AnySpaces online = oldClient("ann", server.port())) {
-            online.sync(LIST);
-            online.change(LIST, 1, 20);
-            online.sync(LIST);
-        }
-        Map<String, String> written;
-        try (AnySpaces offline = oldClient("ann", OFFLINE)) {
-            offline.change(LIST, 2, 60);
-            offline.add("never opened again", "unsent");
-            written = offline.values(LIST);
-        }
-        startServer(isServerUpgraded);
-
-        try (AnySpaces offline = todaysClient("ann", OFFLINE)) {
-            assertValues(written, offline.values(LIST));
-            assertEquals("OFFLINE unsent", offline.status(LIST));
-        }
-        AnySpaces online = todaysClient("ann", server.port());
-        online.sync(LIST);
-        assertValues(written, server.values(LIST));
-        assertValues(written, online.values(LIST));
-        Waiting.untilEqual(List.of("unsent"), () -> server.words("never opened again"));
-        assertEquals(List.of(), online.losses());
+        return withEachServer(ReleasedVersion.live(ReleasedVersion.V0_3_0));
     }
 
     @Test
@@ -135,37 +57,23 @@ final class ClientsAcrossVersionsTest {
             ann.sync(LIST);
             ann.add(LIST, "secret");
 
-            Waiting.untilEqual("REFUSED unsent", () -> ann.status(LIST));
-            RuntimeException refusal = assertThrows(RuntimeException.class, () -> ann.sync(LIST));
-            assertTrue(refusal.toString().contains("no secrets"), refusal::toString);
-            assertEquals(List.of("fine", "secret"), ann.words(LIST));
+            if (release.isAtLeast(ReleasedVersion.V0_4_0)) {
+                Waiting.untilEqual(List.of("no secrets"), () -> ann.reasonsOfSetAsideWork(LIST));
+                Waiting.untilEqual(List.of("fine"), () -> ann.words(LIST));
+            } else {
+                Waiting.untilEqual("REFUSED unsent", () -> ann.status(LIST));
+                RuntimeException refusal = assertThrows(RuntimeException.class, () -> ann.sync(LIST));
+                assertTrue(refusal.toString().contains("no secrets"), refusal::toString);
+                assertEquals(List.of("fine", "secret"), ann.words(LIST));
+            }
             Waiting.untilEqual(1, heard::size);
             assertTrue(heard.toString().contains("fine"));
         }
     }
 
     @Test
-    void fileThatWasUsedWithoutAServer_isUploadedAfterTheUpgrade() {
-        Map<String, String> written;
-        try (AnySpaces alone =
-                processes.of(release).serve("ann", directory.resolve("ann.db").toString())) {
-            alone.fill(LIST);
-            alone.change(LIST, 1, 60);
-            alone.writeUntilSnapshot(LIST);
-            alone.change(LIST, 2, 60);
-            written = alone.values(LIST);
-        }
-        AnySpaces ann = todaysClient("ann", server.port());
-        ann.sync(LIST);
-        assertValues(withoutIdentities(written), withoutIdentities(server.values(LIST)));
-        ann.change(LIST, 3, 60);
-        ann.sync(LIST);
-        assertValues(ann.values(LIST), server.values(LIST));
-    }
-
-    @Test
     void initialContent_waitsForAServerOfToday_andIsChangedByAnOldClient() {
-        if (!isServerUpgraded) {
+        if (!isServerUpgraded && !release.isAtLeast(ReleasedVersion.V0_4_0)) {
             try (Spaces bob = initialised("bob")) {
                 CompletionException refusal = assertThrows(
                         CompletionException.class, bob.space(LIST).sync().synced()::join);
@@ -186,13 +94,6 @@ final class ClientsAcrossVersionsTest {
         }
         assertEquals(List.of("milk", "tea"), ann.words(LIST));
         assertEquals(List.of("milk", "tea"), server.words(LIST));
-    }
-
-    /** The ids of reservations and of the entries of a log name their writer, who gets a new identity at the sign-in. */
-    private static Map<String, String> withoutIdentities(Map<String, String> values) {
-        Map<String, String> plain = new TreeMap<>(values);
-        plain.replaceAll((name, value) -> value.replaceAll("\\(\\(-?\\d{10,} \\d+\\) ", "((writer) "));
-        return plain;
     }
 
     private Spaces initialised(String user) {

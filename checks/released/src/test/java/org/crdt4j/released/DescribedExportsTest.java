@@ -8,13 +8,12 @@ import java.util.function.Function;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A release ignores the description of the classes in an export, and its own exports, which have none, are imported. */
 final class DescribedExportsTest {
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
+    @LiveReleases(since = ReleasedVersion.V0_2_0)
     @SuppressWarnings("unchecked") // the class of a generic interface is raw
     void exportWithARegisteredRecord_isReadBothWays(ReleasedVersion release, @TempDir Path directory) {
         Path file = directory.resolve("flights.crdt");

@@ -61,8 +61,7 @@ final class DevicesProgram {
             space.map("phones").put("bob", "222");
             space.map("phones").remove("office");
             space.text("notes").replace(0, 3, "Our");
-            space.document("job/1")
-                    .update(Job.class, job -> new Job("New roof", job.price(), List.of(NAILS, TILES)));
+            space.document("job/1").update(Job.class, job -> new Job("New roof", job.price(), List.of(NAILS, TILES)));
         }
         try (Spaces ann = app.offline("ann")) {
             Space space = ann.space("unsent");

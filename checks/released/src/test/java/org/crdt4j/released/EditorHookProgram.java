@@ -73,7 +73,10 @@ final class EditorHookProgram {
                 .put((byte) update.length)
                 .put(update)
                 .array());
-        Waiting.untilEqual(text, () -> editors.document(name).read(document -> document.text("body").value()));
+        Waiting.untilEqual(
+                text,
+                () -> editors.document(name)
+                        .read(document -> document.text("body").value()));
         session.closed();
     }
 

@@ -5,20 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The servers and clients of one test. Closing it closes those that are still open. */
 final class Processes implements AutoCloseable {
     private final Deque<AnySpaces> all = new ArrayDeque<>();
-
-    /** Returns the releases that have spaces. */
-    static List<ReleasedVersion> releases() {
-        return Stream.of(ReleasedVersion.values())
-                .filter(release -> release.isAtLeast(ReleasedVersion.V0_3_0))
-                .toList();
-    }
 
     AnySpaces of(ReleasedVersion release) {
         all.push(release.start(AnySpaces.class, SpacesProgram.class));

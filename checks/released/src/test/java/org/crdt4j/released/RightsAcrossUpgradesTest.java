@@ -32,7 +32,9 @@ final class RightsAcrossUpgradesTest {
         "V0_2_0, closed",
         "V0_2_0, snapshot",
         "V0_3_0, closed",
-        "V0_3_0, snapshot"
+        "V0_3_0, snapshot",
+        "V0_4_0, closed",
+        "V0_4_0, snapshot"
     })
     void rollbackAndSecondUpgrade_keepTheRights(ReleasedVersion version, String how) throws IOException {
         AnyShop old = version.start(AnyShop.class, ShopProgram.class);

@@ -62,14 +62,12 @@ final class SameBehaviourTest {
     void program_printsWhatItPrintedOnEachRelease(Program program) throws IOException {
         Map<Place, String> differences = differences();
         Map<String, String> today = run(program.name, program.today, program.today);
-        for (ReleasedVersion release : ReleasedVersion.values()) {
-            if (release.isAtLeast(program.since)) {
-                Supplier<Stories> old = () -> release.start(Stories.class, program.stories);
-                Map<String, String> released = run(program.name, old, old);
-                assertEquals(released.keySet(), today.keySet());
-                released.forEach((output, value) ->
-                        compare(new Place(release.toString(), output), value, today.get(output), differences));
-            }
+        for (ReleasedVersion release : ReleasedVersion.live(program.since)) {
+            Supplier<Stories> old = () -> release.start(Stories.class, program.stories);
+            Map<String, String> released = run(program.name, old, old);
+            assertEquals(released.keySet(), today.keySet());
+            released.forEach((output, value) ->
+                    compare(new Place(release.toString(), output), value, today.get(output), differences));
         }
     }
 

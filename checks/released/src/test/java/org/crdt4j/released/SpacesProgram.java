@@ -32,7 +32,7 @@ import org.crdt4j.yjs.endpoint.YEditors;
 import org.crdt4j.yjs.endpoint.YGrant;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Calls only the public API of 0.3.0, so it runs on the classes of that version and of all later ones. */
+/** Runs on the classes of 0.3.0 and of all later versions. A method that needs a later API says so in {@link AnySpaces}. */
 public final class SpacesProgram implements AnySpaces {
     private static final int ALL = 10_000;
 
@@ -199,6 +199,13 @@ public final class SpacesProgram implements AnySpaces {
     public String status(String space) {
         SyncStatus status = spaces.space(space).sync().status();
         return status.state() + (status.hasUnsent() ? " unsent" : "");
+    }
+
+    @Override
+    public List<String> reasonsOfSetAsideWork(String space) {
+        return spaces.space(space).sync().setAside().stream()
+                .map(work -> work.reason().message())
+                .toList();
     }
 
     @Override

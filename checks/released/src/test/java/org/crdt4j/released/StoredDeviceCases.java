@@ -74,7 +74,8 @@ abstract class StoredDeviceCases {
         for (int start = 1; start <= 2; start++) {
             try (Spaces device = app.online(user)) {
                 Waiting.forResult(device.sync().sendAll(Duration.ofMinutes(2)));
-                spaces.forEach(name -> Waiting.forResult(device.space(name).sync().synced()));
+                spaces.forEach(
+                        name -> Waiting.forResult(device.space(name).sync().synced()));
                 check.accept(device);
             }
         }

@@ -66,8 +66,8 @@ final class StoredHeldBackWorkTest extends StoredDeviceCases {
 
     private static void assertHeldBack(Spaces bob) {
         assertBothValues(bob);
-        assertPhoto(onlyWork(bob.space(TOO_LARGE), LIMIT, "attachments", "attached")
-                .read());
+        assertPhoto(
+                onlyWork(bob.space(TOO_LARGE), LIMIT, "attachments", "attached").read());
         assertStamp(onlyWork(bob.space(UNKNOWN_CLASS), CONFLICTING_CLASSES, "attachments", "attached")
                 .read());
     }

@@ -85,7 +85,8 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
         app.revoke("dan");
         try (Spaces dan = app.online("dan")) {
             Space space = dan.space("revoked");
-            Waiting.untilEqual(SyncStatus.State.DENIED, () -> space.sync().status().state());
+            Waiting.untilEqual(
+                    SyncStatus.State.DENIED, () -> space.sync().status().state());
             assertRevokedWork(space);
         }
         assertEquals(Content.SHARED, Content.of(stored));

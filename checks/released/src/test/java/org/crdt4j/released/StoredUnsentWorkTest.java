@@ -29,7 +29,9 @@ final class StoredUnsentWorkTest extends StoredDeviceCases {
             assertEquals(
                     new Content(13, Set.of("roof", "urgent"), Map.of("bob", "222"), "Our roof leaks badly", EDITED_JOB),
                     Content.of(space));
-            assertEquals(Map.of("glue", BigInteger.valueOf(-1)), space.counterMap("stock").snapshot());
+            assertEquals(
+                    Map.of("glue", BigInteger.valueOf(-1)),
+                    space.counterMap("stock").snapshot());
             assertTrue(space.sync().status().hasUnsent());
             assertEquals(List.of(), ann.sync().setAside());
         }
@@ -42,7 +44,9 @@ final class StoredUnsentWorkTest extends StoredDeviceCases {
             assertEquals(7, server.space("only-on-device").counter("visits").value());
             for (Space space : List.of(server.space("unsent"), ann.space("unsent"))) {
                 assertEquals(merged, Content.of(space));
-                assertEquals(Map.of("glue", BigInteger.valueOf(-1)), space.counterMap("stock").snapshot());
+                assertEquals(
+                        Map.of("glue", BigInteger.valueOf(-1)),
+                        space.counterMap("stock").snapshot());
             }
             assertFalse(ann.sync().report().status().hasUnsent());
             assertEquals(List.of(), ann.sync().setAside());

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Upgrades a cluster of a released version to the current one, node by node, with the same directories and without interruption. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -32,7 +32,7 @@ final class RollingUpgradeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @LiveReleases
     void eachNodeIsReplaced_nothingIsLost(ReleasedVersion release) throws Exception {
         for (String name : NAMES) {
             nodes.add(started(release.start(AnyNode.class, NodeProgram.class), name));

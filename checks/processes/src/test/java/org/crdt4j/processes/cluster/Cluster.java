@@ -10,6 +10,7 @@ import org.crdt4j.processes.messages.Command;
 import org.crdt4j.processes.messages.Setup;
 import org.crdt4j.processes.model.AccessRules;
 import org.crdt4j.processes.verdict.Ledger;
+import org.crdt4j.released.ReleasedVersion;
 
 /** The servers, devices and databases of one round. One thread controls it; others may only pick processes and send them commands. */
 public final class Cluster implements AutoCloseable {
@@ -65,7 +66,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Starts a further device of a user with an earlier release, and without traffic. */
-    public Device addDeviceOfRelease(String user, String release) throws IOException {
+    public Device addDeviceOfRelease(String user, ReleasedVersion release) throws IOException {
         Device device = new Device(this, user + (devices.size() + 1), user);
         device.use(servers.get(0));
         device.launchRelease(release);

@@ -9,6 +9,7 @@ import java.util.List;
 import org.crdt4j.processes.messages.Command;
 import org.crdt4j.processes.node.Main;
 import org.crdt4j.processes.verdict.Author;
+import org.crdt4j.released.ReleasedVersion;
 
 /** A server or a device. It outlasts its processes. */
 public abstract class Member implements AutoCloseable {
@@ -45,10 +46,10 @@ public abstract class Member implements AutoCloseable {
     }
 
     /** Starts a process with the classes of a release in place of today's, and without traffic. */
-    final void launchRelease(String release) throws IOException {
+    final void launchRelease(ReleasedVersion release) throws IOException {
         List<String> classPath = new ArrayList<>();
         for (String module : List.of("crdt-core", "crdt-spaces", "crdt-jdbc")) {
-            classPath.add(Path.of("..", "released", release, module + ".jar")
+            classPath.add(Path.of("..", "released", release.toString(), module + ".jar")
                     .toRealPath()
                     .toString());
         }

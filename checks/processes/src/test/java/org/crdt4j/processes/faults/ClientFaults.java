@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.processes.faults;
 
+import java.util.List;
 import java.util.Optional;
 import org.crdt4j.processes.cluster.Cluster;
 import org.crdt4j.processes.cluster.Device;
@@ -10,6 +11,7 @@ import org.crdt4j.processes.messages.Promise;
 import org.crdt4j.processes.messages.Waits;
 import org.crdt4j.processes.model.SpaceName;
 import org.crdt4j.processes.verdict.Period;
+import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.SyncReason;
 
@@ -76,10 +78,15 @@ final class ClientFaults {
         });
     }
 
-    /** A client of release 0.3.0 exchanges changes with a server. It is then updated while it has an unsent change, and joins the traffic. */
+    /**
+     * A client of a release exchanges changes with a server. It is then updated while it has an unsent change, and joins the traffic. The
+     * rounds take the releases in turns, and seed 1 has the oldest.
+     */
     static void runOldClient(Cluster cluster, Choices choices) throws Exception {
         Member server = choices.of(cluster.servers());
-        Device device = cluster.addDeviceOfRelease(choices.of(cluster.devices()).user(), "0.3.0");
+        List<ReleasedVersion> releases = ReleasedVersion.live(ReleasedVersion.V0_3_0);
+        ReleasedVersion release = releases.get(Math.floorMod(cluster.setup().seed() - 1, releases.size()));
+        Device device = cluster.addDeviceOfRelease(choices.of(cluster.devices()).user(), release);
         checkPassed(device, server, SpaceName.SHARED_1);
         checkPassed(server, device, SpaceName.SHARED_1);
 

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import static org.crdt4j.released.Processes.assertValues;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A server of a release and one of today's version work on one database. */
+@Tag("slow")
+@ParameterizedClass
+@MethodSource("releasesAndDatabases")
+final class MixedServersTest extends DatabaseOfServers {
+
+    static Stream<Arguments> releasesAndDatabases() {
+        return withEachDatabase(ReleasedVersion.live(ReleasedVersion.V0_3_0));
+    }
+
+    @Test
+    void serversOfBothVersions_shareASpace() {
+        AnySpaces old = processes.of(release).serve("old", database);
+        AnySpaces today = processes.ofToday().serve("today", database);
+        today.fill(PLAN);
+        today.label(PLAN, "filled");
+        Map<String, String> filled = today.values(PLAN);
+        int seed = 0;
+        for (AnySpaces compacting : List.of(old, today)) {
+            old.sync(PLAN);
+            old.change(PLAN, ++seed, 30);
+            today.change(PLAN, ++seed, 30);
+            compacting.writeUntilSnapshot(PLAN);
+            old.sync(PLAN);
+            today.sync(PLAN);
+            assertValues(old.values(PLAN), today.values(PLAN));
+        }
+
+        AnySpaces restarted = processes.of(release).serve("restarted", database);
+        assertValues(today.values(PLAN), restarted.values(PLAN));
+        assertValues(filled, restarted.valuesAt(PLAN, "filled"));
+        assertEquals(today.history(PLAN), restarted.history(PLAN));
+        assertEquals(List.of(), old.losses());
+        assertEquals(List.of(), today.losses());
+    }
+
+    @Test
+    void editorsAtServersOfBothVersions_seeEachOther() {
+        try (Editor ann = new Editor(1).open(processes.of(release).serve("old", database), NOTES);
+                Editor bob = new Editor(2).open(processes.ofToday().serve("today", database), NOTES)) {
+            ann.edit(YjsWorkload::fill);
+            Waiting.untilEqual(ann.content(), bob::content);
+            bob.edit(document -> change(document, 1));
+            Waiting.untilEqual(bob.content(), ann::content);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.provider.AnnotationBasedArgumentsProvider;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.ArgumentsSource;
+import org.junit.jupiter.params.support.ParameterDeclarations;
+
+/**
+ * Gives a parameterized test each of the {@linkplain ReleasedVersion#live releases whose jars run in this build}. A test that opens what a
+ * release has stored takes {@code @EnumSource} instead, since every build checks the data of all releases.
+ */
+@Target({ElementType.METHOD, ElementType.TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+@ArgumentsSource(LiveReleases.Provider.class)
+public @interface LiveReleases {
+
+    /** {@return the first release that has what the test needs} */
+    ReleasedVersion since() default ReleasedVersion.V0_1_0;
+
+    /** Tells JUnit the releases. */
+    final class Provider extends AnnotationBasedArgumentsProvider<LiveReleases> {
+        @Override
+        protected Stream<Arguments> provideArguments(
+                ParameterDeclarations parameters, ExtensionContext context, LiveReleases annotation) {
+            return ReleasedVersion.live(annotation.since()).stream().map(Arguments::of);
+        }
+    }
+}
