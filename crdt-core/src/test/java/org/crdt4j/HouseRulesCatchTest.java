@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rule that cannot fail is none: each of {@link HouseRulesTest} meets a class that breaks it. */
-@Tag("slow")
+@Tag("long")
 final class HouseRulesCatchTest {
     private static final String LOWER = "package org.crdt4j.causality; public class Lower {}";
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.op.DeliverySimulation.StabilityMistake;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -60,6 +61,7 @@ final class DeliveryFaultsTest {
     }
 
     @Test
+    @Tag("long")
     void holeThatIsNotFilled_isNamedForEver_andHoldsUpOnlyWhatDependsOnIt() {
         for (long seed = 1; seed <= RUNS; seed++) {
             run(seed, true, -1, null, simulation -> {

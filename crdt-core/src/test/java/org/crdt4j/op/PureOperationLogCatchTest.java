@@ -27,9 +27,11 @@ import org.crdt4j.op.PureTypes.RemoveWins;
 import org.crdt4j.testkit.LawViolation;
 import org.crdt4j.testkit.OperationLaws;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The laws detect faults in the log and in the definitions of users' types. */
+@Tag("long")
 final class PureOperationLogCatchTest {
 
     private static final int HISTORIES = 400;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What it costs a replica to learn what all others have, while some of them keep writing. Each talks to five others, as nodes do. */
-@Tag("slow")
+@Tag("long")
 final class CompactionScaleTest {
 
     private static final long SEED = 39;

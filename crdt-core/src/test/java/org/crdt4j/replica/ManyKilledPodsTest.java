@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** More killed processes than 16 bits can number, each of which has written to a counter, a set and a map. */
-@Tag("slow")
+@Tag("long")
 class ManyKilledPodsTest {
 
     private static final int KEEPERS = 8;

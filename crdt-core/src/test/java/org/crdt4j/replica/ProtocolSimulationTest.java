@@ -23,6 +23,7 @@ class ProtocolSimulationTest {
     private static final SyncRules RULES = new SyncRules();
 
     @Test
+    @Tag("slow")
     void anySchedule_endsInTheValuesOfTheSpecificationEverywhere() {
         Long only = Long.getLong("crdt4j.seed");
         long first = only == null ? 0 : only;
@@ -57,6 +58,7 @@ class ProtocolSimulationTest {
 
     /** A count, too, is that of all that was done before and after. */
     @Test
+    @Tag("slow")
     void machinesThatAreSetBack_loseNothing_thoughTheyWriteBeforeTheyMeetAPeer() {
         Long only = Long.getLong("crdt4j.seed");
         long first = only == null ? 0 : only;
@@ -87,7 +89,7 @@ class ProtocolSimulationTest {
 
     @ParameterizedTest
     @EnumSource(BrokenRules.class)
-    @Tag("slow")
+    @Tag("long")
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
         // Few schedules show this one, so the search begins near the first that does.
         long first = broken == BrokenRules.RETIRED_COUNTED_TWICE ? 600 : 0;

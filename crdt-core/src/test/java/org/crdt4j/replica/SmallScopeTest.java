@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every type on all histories of four operations at three replicas, delivered in all orders; a full build
  * takes one in fifteen of those of four, and {@code -Dcrdt4j.scale=15} all.
  */
-@Tag("slow")
+@Tag("long")
 class SmallScopeTest {
 
     private static final int OPERATIONS = 4;

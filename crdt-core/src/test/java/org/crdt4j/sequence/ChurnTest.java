@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** With a fixed amount of live data, ten times the operations take at most 1.2 times the room. */
-@Tag("slow")
+@Tag("long")
 class ChurnTest {
 
     private static final int LIVE = 100;

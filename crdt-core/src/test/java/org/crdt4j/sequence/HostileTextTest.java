@@ -69,7 +69,7 @@ class HostileTextTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aMillionSiblings_takeTheirPlacesAtOnce() {
         List<Span> spans = new ArrayList<>(List.of(character(1, null, false)));
         for (int number = 2; number <= MILLION; number++) {
@@ -79,7 +79,7 @@ class HostileTextTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aChainOfAMillion_needsNoDeepStack() {
         List<Span> spans = new ArrayList<>(List.of(character(1, null, false)));
         for (int number = 2; number <= MILLION; number++) {

@@ -17,11 +17,13 @@ import java.util.stream.Stream;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.replica.BuiltinTypes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The law of costs for every built-in type. {@code -Dcosts=text,record} checks only the types with these names. */
+@Tag("slow")
 class BuiltinCostsTest {
 
     private static final Map<String, List<CostLaws<?>>> LAWS = BuiltinCosts.all();

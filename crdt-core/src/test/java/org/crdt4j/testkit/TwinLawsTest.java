@@ -50,7 +50,7 @@ final class TwinLawsTest {
         of(workload).check(48);
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("plain")
     void forgetting_changesNoValue_ifChangesComeWithinItsTime(String workload) {
@@ -61,7 +61,7 @@ final class TwinLawsTest {
     }
 
     /* A history fails if its replicas do not agree. */
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("all")
     void changesFromBeforeThatTime_stillConverge(String workload) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that each rule of {@link HouseRulesTest} can fail, with a class that violates it. */
-@Tag("slow")
+@Tag("long")
 final class HouseRulesCatchTest {
     @TempDir
     Path directory;

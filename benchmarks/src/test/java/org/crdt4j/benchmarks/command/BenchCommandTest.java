@@ -72,7 +72,7 @@ class BenchCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--curves", "--worst", "--replica", "--updates", "--changes"})
-    @Tag("slow")
+    @Tag("long")
     void smoke_ofTheOtherTasks_runsEachBenchmark_andKeepsNothing(String task) throws IOException {
         assertEquals(0, run("--smoke", task), err::toString);
         assertEquals(List.of(), files());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every contender can do the work, and latencies start when an update was due. */
-@Tag("slow")
+@Tag("long")
 class NetworkTest {
 
     private static List<String> contenders(JsonArray entries, Measure measure) {

@@ -15,7 +15,7 @@ import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("long")
 class ClientsProbeTest {
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class SpacesProbeTest {
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void everyRow_getsAFigure() throws Exception {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         List<String> workloads = List.of("writes", "hot", "standby", "listener", "load", "heap");

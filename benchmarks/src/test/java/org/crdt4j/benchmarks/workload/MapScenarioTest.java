@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.openjdk.jmh.infra.Blackhole;
 
 /** Every contender of W6 computes the correct results. */
-@Tag("slow")
+@Tag("long")
 class MapScenarioTest {
 
     private static final int SIZE = 400;

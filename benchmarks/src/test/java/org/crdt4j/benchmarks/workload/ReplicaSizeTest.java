@@ -20,7 +20,7 @@ import org.openjdk.jol.vm.VM;
  * The heap of a replica, which a process with spaces has for each loaded one. If a limit is exceeded, create the new part on first use; see
  * "Adding a feature to the replica" in docs/internals/ARCHITECTURE.md.
  */
-@Tag("slow")
+@Tag("long")
 final class ReplicaSizeTest {
 
     /* What replicas share includes class loaders and their caches, which change by some 200 kB between two walks. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.openjdk.jmh.infra.Blackhole;
 
 /** Every contender of W3 to W5 computes the correct results. */
-@Tag("slow")
+@Tag("long")
 class SetScenarioTest {
 
     private static final int SIZE = 400;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every contender of W7 decodes what it has encoded. */
-@Tag("slow")
+@Tag("long")
 class WireFormatTest {
 
     private static final int SIZE = 100;

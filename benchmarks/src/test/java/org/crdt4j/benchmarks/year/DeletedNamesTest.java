@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphLayout;
 
 /** What the names of deleted operation-based objects cost for good. */
-@Tag("slow")
+@Tag("long")
 final class DeletedNamesTest {
 
     /* enough to fill the buffer of recent events */

@@ -11,6 +11,7 @@ import java.util.List;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.membership.MembershipCluster.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ final class MembershipSimulationTest {
 
     @ParameterizedTest
     @CsvSource({"3,0,10", "8,0,10", "32,0,3", "64,0,3", "8,0.1,10", "32,0.1,3", "64,0.1,15"})
+    @Tag("slow")
     void silentCrash_isFoundByAllInTime(int size, double loss, int seedsOfABuild) {
         int seeds = Scale.of(seedsOfABuild);
         long[] times = new long[seeds];

@@ -29,6 +29,7 @@ final class ClusterSimulationTest {
     private static final long BROKEN_SCHEDULES = 600;
 
     @Test
+    @Tag("slow")
     void anySchedule_keepsAllPromises() {
         Long only = Long.getLong("crdt4j.seed");
         long first = only == null ? 0 : only;
@@ -90,7 +91,7 @@ final class ClusterSimulationTest {
                 "RETIRED_TOO_EARLY",
                 "WAITING_TAKEN_FOR_DONE"
             })
-    @Tag("slow")
+    @Tag("long")
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
         // Few schedules reveal these two, so the search starts near the first one that does.
         long first = broken == BrokenRules.NO_FLOOR ? 170 : broken == BrokenRules.FLOOR_NOT_INHERITED ? 200 : 0;

@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * to {@code target/cluster-sizes.md}, and the figures as a benchmark result to {@code target/simulated.json}. Copied to
  * benchmarks/results, with commit and date filled in, {@code ./crdt bench --docs} draws them.
  */
+@Tag("long")
 final class ClusterSizeTest {
     private static final List<Integer> SIZES = Arrays.stream(
                     System.getProperty("crdt4j.sizes", "50").split(","))

@@ -11,9 +11,11 @@ import java.util.concurrent.ThreadFactory;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.TcpTransport;
 import org.crdt4j.net.transport.Transport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of connections to a live node, over real sockets. */
+@Tag("slow")
 final class ConnectionFloodTest extends LiveNodes {
     private static final int CONNECTIONS = 5000;
 

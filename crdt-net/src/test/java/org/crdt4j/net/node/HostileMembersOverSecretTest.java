@@ -7,8 +7,10 @@ import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.KeyRing;
 import org.crdt4j.net.transport.SecretTransport;
 import org.crdt4j.net.transport.Transport;
+import org.junit.jupiter.api.Tag;
 
 /** The same attacks by a peer that knows the secret. */
+@Tag("slow")
 final class HostileMembersOverSecretTest extends HostilePeerContract {
 
     @Override

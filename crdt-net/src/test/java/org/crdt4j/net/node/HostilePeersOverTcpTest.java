@@ -4,7 +4,9 @@ package org.crdt4j.net.node;
 import java.util.concurrent.ThreadFactory;
 import org.crdt4j.net.transport.TcpTransport;
 import org.crdt4j.net.transport.Transport;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 final class HostilePeersOverTcpTest extends HostilePeerContract {
 
     @Override

@@ -108,7 +108,7 @@ final class LargeClusterTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void treeThatBreaks_isMended() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 60);
@@ -129,7 +129,7 @@ final class LargeClusterTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void silentCrash_isFoundByAll() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 60);
@@ -145,7 +145,7 @@ final class LargeClusterTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void lostLink_isNoLastingSuspicion() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 40);
@@ -195,7 +195,7 @@ final class LargeClusterTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void linksThatStandStill_hardlyMakeAnybodySuspicious() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 60);
@@ -213,7 +213,7 @@ final class LargeClusterTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void newcomer_tellsNobodyWhatAllKnow() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 60);
@@ -243,7 +243,7 @@ final class LargeClusterTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void sidesOfAPartition_meetAgain_thoughTheSeedIsGone() {
         for (int side : new int[] {10, 25}) {
             var cluster = settled(side, 60);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What replicas send each other over links that lose messages, on virtual time. */
-@Tag("slow")
+@Tag("long")
 final class LossyLinksTest {
     private static final int ARTICLES = 500;
     private static final double LOSS = 0.02;

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.security.Openings;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Middleman}. The rounds of anti-entropy are practically disabled, so that the other mechanisms have to repair each loss. Correct nodes
  * pass all schedules; each {@link NodeFault} fails one.
  */
+@Tag("long")
 final class NodeFaultsTest {
     private static final int STORIES = 60;
     private static final Duration TIMEOUT = Duration.ofSeconds(40);

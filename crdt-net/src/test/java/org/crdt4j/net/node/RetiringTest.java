@@ -17,6 +17,7 @@ import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,7 @@ final class RetiringTest {
     }
 
     @Test
+    @Tag("long")
     void retiredMemberWithDurableStorage_comesBackAndLosesNothing() throws Exception {
         Replica eu = Replica.builder("eu").open();
         Replica us =

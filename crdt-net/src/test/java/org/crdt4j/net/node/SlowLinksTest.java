@@ -184,7 +184,7 @@ final class SlowLinksTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void largeCluster_hasATreeThoughLinksAreSlow() {
         start(60, 20, 150);
         Figures figures = measure(60);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * Runs a cluster for hours of virtual time, with an update per second and occasional faults. Its data does not grow, so its memory must not
  * grow either. {@code -Dcrdt4j.scale=23} runs it for a day.
  */
-@Tag("slow")
+@Tag("long")
 final class SoakTest {
     private static final int HOURS = 1 + Scale.of(1);
     private static final long SEED = Long.getLong("crdt4j.seed", 1);

@@ -12,9 +12,11 @@ import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.versions.Version;
 import org.crdt4j.versions.VersionsLaw;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two versions of an application gossip. */
+@Tag("slow")
 final class VersionsLawGossipTest extends LiveNodes implements VersionsLaw.Way {
 
     private final Replica older = Replica.builder("older").codec(OLDER.codec()).open();

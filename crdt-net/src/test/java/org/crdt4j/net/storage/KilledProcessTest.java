@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A process that is killed at random points under load: every update that was acknowledged counts afterwards, once. {@code
  * -Dcrdt4j.scale=40} kills it more often, {@code -Dcrdt4j.seed} repeats the points.
  */
+@Tag("slow")
 final class KilledProcessTest {
 
     /* 200 of each in the profile "thorough" */

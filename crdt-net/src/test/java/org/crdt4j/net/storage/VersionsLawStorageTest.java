@@ -11,11 +11,13 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.versions.Version;
 import org.crdt4j.versions.VersionsLaw;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After each exchange, each of two versions of an application opens the directory that the other has written. */
+@Tag("slow")
 final class VersionsLawStorageTest implements VersionsLaw.Way {
 
     private final Map<Version, Replica> replicas = new EnumMap<>(Version.class);

@@ -25,6 +25,7 @@ import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients when a store goes back, a clock is wrong, or much time passes. */
@@ -245,6 +246,7 @@ final class RestoresAndClocksTest {
     }
 
     @Test
+    @Tag("slow")
     void aClientComesBackAfterMonthsOfCompaction() {
         Space served = server.space("list");
         stored(served, () -> {

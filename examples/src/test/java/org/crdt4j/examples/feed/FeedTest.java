@@ -17,6 +17,7 @@ import org.crdt4j.examples.fleet.FleetJob;
 import org.crdt4j.examples.fleet.LocalSites;
 import org.crdt4j.examples.input.CsvInput;
 import org.crdt4j.examples.input.InputException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class FeedTest {
     }
 
     @Test
+    @Tag("long")
     void recordedPosts_equalTheTruthOnEveryServer() throws Exception {
         PostFile.Posts all = FeedCommand.recorded();
         // Four servers receive the same posts with a fifth of the messages that one server per group needs.

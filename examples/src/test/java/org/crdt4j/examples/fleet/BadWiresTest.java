@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dcrdt4j.processes=7} starts more than three.
  */
 @Timeout(600)
-@Tag("slow")
+@Tag("long")
 class BadWiresTest {
 
     private static final int PROCESSES = Integer.getInteger("crdt4j.processes", 3);

@@ -24,11 +24,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.crdt4j.examples.console.Captured;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Nodes in this process, and a small replacement of Maelstrom that carries their messages. */
 @Timeout(600)
+@Tag("slow")
 class MaelstromTest {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

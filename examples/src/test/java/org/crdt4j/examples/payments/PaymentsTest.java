@@ -20,6 +20,7 @@ import org.crdt4j.examples.input.CsvInput;
 import org.crdt4j.examples.input.InputException;
 import org.crdt4j.examples.payments.CaseEvent.Action;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,6 +100,7 @@ class PaymentsTest {
     }
 
     @Test
+    @Tag("long")
     void generatedPayments_equalAPlainComputation() throws Exception {
         Path file = directory.resolve("in.csv");
         PaymentGenerator.write(file, 7, 300);

@@ -125,7 +125,8 @@ class RideTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
+    @Tag("long")
     void otherPositionsThanThoseOfTheTruth_fail() throws Exception {
         List<Arrival> some = RideCommand.recorded().subList(0, 300);
         var job = RideCommand.job(directory, LocalSites.starter(RideSite::new));

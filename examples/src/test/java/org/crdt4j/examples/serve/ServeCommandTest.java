@@ -51,7 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code crdt serve editors} in a process of its own, with an application on a free port of this machine. */
-@Tag("slow")
+@Tag("long")
 @Timeout(600)
 final class ServeCommandTest {
 

@@ -19,6 +19,7 @@ import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.node.MemberStatus;
 import org.crdt4j.net.node.NodeListener;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 /** Processes without any input, as started by a service manager or a container. */
 @Timeout(600)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there a process is ended without being asked")
+@Tag("slow")
 final class ServeTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 

@@ -17,8 +17,10 @@ import org.crdt4j.kafka.ShardToken;
 import org.crdt4j.replica.ReplicatedSet;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YText;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 final class KafkaTest {
 
     @Test

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The code of "Offline-first apps", on SQLite files and real WebSockets. */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class OfflineAppsTest {
 

@@ -17,9 +17,11 @@ import org.crdt4j.op.PureLog;
 import org.crdt4j.op.PureOperationLog;
 import org.crdt4j.op.PureSpecification;
 import org.crdt4j.testkit.OperationLaws;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The snippets of docs/guide/own-types.md about operation-based types. */
+@Tag("slow")
 final class OwnOperationsTest {
 
     // snippet: own-operations

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.crdt4j.examples.input.InputException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -288,6 +289,7 @@ class MovementFileTest {
     }
 
     @Test
+    @Tag("long")
     void recordedData_isReadWhole() throws Exception {
         assertEquals(77_628, GroundTruth.WHOLE.movements().size());
     }

@@ -67,7 +67,7 @@ class RationedRegionTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void recordedMovements_neverFallBelowZeroAnywhere() throws Exception {
         var out = new Captured();
         var err = new Captured();

@@ -119,7 +119,7 @@ class ReservingRegionTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void recordedMovements_areDecidedAsIfAllPromisedHadBeenSoldInOnePlace() throws Exception {
         var out = new Captured();
         var err = new Captured();

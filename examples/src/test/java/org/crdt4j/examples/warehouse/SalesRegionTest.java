@@ -29,7 +29,7 @@ class SalesRegionTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void recordedCountries_areAllListed() throws Exception {
         Set<String> recorded =
                 GroundTruth.WHOLE.movements().stream().map(Movement::country).collect(Collectors.toSet());

@@ -49,7 +49,7 @@ class SqlWarehouseCommandTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void sqlite_needsNoSetUp() throws IOException {
         Files.writeString(directory.resolve("spaces.db"), "left by a run that was cut off");
         assertTrue(equalsTheTruth().contains("SQLite in " + directory.resolve("spaces.db")));
@@ -57,7 +57,7 @@ class SqlWarehouseCommandTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void postgres_canBeUsedTwice() {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         String url = PostgresCluster.shared().newSchema();
@@ -66,7 +66,7 @@ class SqlWarehouseCommandTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void postgresThatRefuses_isOneLine() {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         String url = PostgresCluster.shared().newSchema();

@@ -35,7 +35,7 @@ class WarehouseCommandTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void processesPerRegion_giveTheResults() throws Exception {
         Path input = Files.writeString(directory.resolve("in.csv"), """
             seq,sku,region,stock_delta,ts,note

@@ -93,7 +93,8 @@ class WarehouseJobTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
+    @Tag("long")
     void otherMovementsThanThoseOfTheTruth_failTheDemo() throws Exception {
         List<Movement> some = GroundTruth.WHOLE.movements().subList(0, 500);
         assertEquals(

@@ -28,11 +28,9 @@ import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.sync.Access;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** OkHttp and a real server on the loopback address. */
-@Tag("slow")
 final class OkHttpNetworkTest {
 
     private static final class Session implements SocketSession {

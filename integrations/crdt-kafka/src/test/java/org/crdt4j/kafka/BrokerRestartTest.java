@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The broker stops and starts again. That takes seconds, so all scenarios share one restart. */
 @Isolated
-@Tag("slow")
+@Tag("long")
 final class BrokerRestartTest {
 
     /** Its constructor runs before the broker stops. */

@@ -13,10 +13,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.kafka.released.AnyInstance;
 import org.crdt4j.kafka.released.InstanceProgram;
 import org.crdt4j.released.ReleasedVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Instances of a release and of today's version share topics: each reads the changes and the states that the other has written. */
+@Tag("slow")
 final class ReleasedRecordsTest {
     private static final int CHANGES = 50;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Processes and the assignment of shards fail while others write. In the end all instances agree, a new one too, and nothing confirmed is missing. */
-@Tag("slow")
+@Tag("long")
 final class ScenariosTest {
 
     private final Cluster cluster = new Cluster();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rights, settings and class paths that differ from the defaults: each works, or is refused at once with the remedy. */
-@Tag("slow")
+@Tag("long")
 final class SurroundingsTest {
 
     private static final List<AclOperation> ON_TOPICS =

@@ -7,9 +7,11 @@ import static org.crdt4j.versions.Version.OLDER;
 import java.time.Duration;
 import org.crdt4j.versions.Version;
 import org.crdt4j.versions.VersionsLaw;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two versions of an application share a shard, and both write its states. */
+@Tag("slow")
 final class VersionsLawShardTest {
 
     private final String name = SharedBroker.name();

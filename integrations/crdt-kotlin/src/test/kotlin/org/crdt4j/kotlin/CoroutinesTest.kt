@@ -30,12 +30,10 @@ import org.junit.jupiter.api.Assertions.assertFalse
 import org.junit.jupiter.api.Assertions.assertNotSame
 import org.junit.jupiter.api.Assertions.assertNull
 import org.junit.jupiter.api.Assertions.assertTrue
-import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.assertThrows
 
 /** Flows and suspending functions, at replicas and between clients and a server. */
-@Tag("slow")
 class CoroutinesTest {
     @Test
     fun snapshotsDoNotChange() = patiently {

@@ -4,9 +4,11 @@ package org.crdt4j.yjs;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
 import org.crdt4j.testkit.CostLaws;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The law of costs for the shared types of a document in a replica. */
+@Tag("slow")
 class YDocumentCostsTest {
 
     private static final String LINE = "The quick brown fox jumps again\n";

@@ -36,7 +36,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * A rolling update of two pods without disks, with maxSurge 2 and maxUnavailable 0: an old pod is stopped as soon as a new one is ready.
  * The old pods are frozen while the new ones start, so these find only each other.
  */
-@Tag("slow")
+@Tag("long")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it freezes and ends the pods by POSIX signals")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class RolloutTest {

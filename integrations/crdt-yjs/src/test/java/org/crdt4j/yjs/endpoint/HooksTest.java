@@ -22,12 +22,10 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.yjs.YDocument;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The hooks that need no SQL, at processes on one store. The token is the name of the user. */
-@Tag("slow")
 @Timeout(600)
 final class HooksTest {
 

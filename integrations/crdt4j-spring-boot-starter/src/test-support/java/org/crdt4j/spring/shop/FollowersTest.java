@@ -12,7 +12,6 @@ import org.crdt4j.jdbc.SpaceFollower;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spring.SpaceFollowers;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
@@ -25,7 +24,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Followers in Spring's transactions. The test runs on both versions of Spring Boot. */
-@Tag("slow")
 final class FollowersTest {
 
     @EnableAutoConfiguration
