@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.house;
 
-/** How often tests repeat what is random: {@code -Dcrdt4j.scale=10} repeats it ten times as often as a full build. A plain build has 0.3. */
+/** How often tests repeat what is random: {@code -Dcrdt4j.scale=10} repeats it ten times as often as a full build. A plain build and the gate have 0.3. */
 public final class Scale {
 
     private static final double SCALE = Double.parseDouble(System.getProperty("crdt4j.scale", "1"));

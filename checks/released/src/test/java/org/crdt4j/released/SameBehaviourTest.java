@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A program prints the same on the jars of each release and on today's classes, unless {@code differences.txt} gives the reason. */
+/** A program prints the same on the jars of the live releases and on today's classes, unless {@code differences.txt} gives the reason. */
 @Tag("slow")
 final class SameBehaviourTest {
     private static final String AS_RELEASE = "as ";
