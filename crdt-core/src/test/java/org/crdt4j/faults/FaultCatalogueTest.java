@@ -10,12 +10,14 @@ import org.crdt4j.faults.Fault.Family;
 import org.crdt4j.house.Scale;
 import org.crdt4j.testkit.LawViolation;
 import org.crdt4j.testkit.Laws;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every fault is found by a law; the plain types without a fault keep all laws on the first of the same histories. */
+@Tag("slow")
 class FaultCatalogueTest {
 
     private static final long FIRST_SEED = 1;

@@ -2,9 +2,11 @@
 package org.crdt4j.released;
 
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Values, list order, digests, encoded states and the reports to listeners are the same in today's version and in each release. */
+@Tag("slow")
 final class MixedClusterTest {
 
     @ParameterizedTest

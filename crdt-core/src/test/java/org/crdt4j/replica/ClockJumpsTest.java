@@ -11,9 +11,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.LimitExceededException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random schedules of replicas whose clocks jump ahead and back, also several at once, which restart, and whose messages get lost. When all clocks are right, nothing is lost or late. */
+@Tag("slow")
 class ClockJumpsTest {
 
     private static final int SCHEDULES = 200;

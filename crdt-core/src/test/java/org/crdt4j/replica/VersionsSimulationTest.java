@@ -4,12 +4,14 @@ package org.crdt4j.replica;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs replicas of which some lack types that others have through seeded schedules. Replay one with {@code -Dtest=VersionsSimulationTest
  * -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale=NUMBER}.
  */
+@Tag("slow")
 class VersionsSimulationTest {
 
     private static final long SCHEDULES = Scale.of(20);

@@ -4,8 +4,10 @@ package org.crdt4j.spaces;
 import org.crdt4j.faults.FaultScenarios;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
+import org.junit.jupiter.api.Tag;
 
 /** The faults on the store in memory; crdt-jdbc runs them on a database. */
+@Tag("slow")
 final class FaultsInMemoryTest extends FaultScenarios {
 
     @Override

@@ -70,6 +70,7 @@ final class ClusterSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void sameSeed_isTheSameStoryBitForBit() {
         List<ClusterSchedule.Story> besideOthers = runInParallel(0, 5);
         for (int seed = 0; seed < 5; seed++) {

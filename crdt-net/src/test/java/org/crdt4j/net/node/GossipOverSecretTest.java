@@ -5,7 +5,9 @@ import java.util.concurrent.ThreadFactory;
 import org.crdt4j.net.transport.KeyRing;
 import org.crdt4j.net.transport.SecretTransport;
 import org.crdt4j.net.transport.Transport;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 final class GossipOverSecretTest extends GossipContract {
 
     @Override

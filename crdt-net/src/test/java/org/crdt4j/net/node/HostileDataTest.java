@@ -36,12 +36,14 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A member of the cluster sends valid frames with malicious content to a node with a real replica. None of it is applied, each is counted
  * by reason, memory stays bounded, and honest replicas continue.
  */
+@Tag("slow")
 final class HostileDataTest extends LiveNodes {
     private static final ReplicaId FORGED = ReplicaId.of(99);
 

@@ -5,7 +5,9 @@ import java.util.Random;
 import java.util.concurrent.ThreadFactory;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 final class HostilePeersInMemoryTest extends HostilePeerContract {
 
     @Override

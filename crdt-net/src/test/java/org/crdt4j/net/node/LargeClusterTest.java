@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters too large for a full mesh, on virtual time. A failure names the seed. */
+@Tag("slow")
 final class LargeClusterTest {
     private static SimulatedCluster<FakeReplica> cluster(long seed, int count) {
         SimulatedCluster<FakeReplica> cluster = new SimulatedCluster<>(seed, FakeReplica::new);

@@ -11,12 +11,14 @@ import java.util.TreeSet;
 import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Upgrades a cluster of a released version to the current one, node by node, with the same directories and without interruption. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 final class RollingUpgradeTest {
     private static final List<String> NAMES = List.of("dublin", "madrid", "oslo");
 

@@ -29,12 +29,14 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Each test blocks one kind of callback more often than any pool has threads. The calls stay blocked until the test has ended, so other work
  * that waited for one of them would never finish.
  */
+@Tag("slow")
 final class BlockedCallbacksTest {
 
     private static final int MANY = 220;

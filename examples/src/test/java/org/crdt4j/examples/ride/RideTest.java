@@ -98,6 +98,7 @@ class RideTest {
     }
 
     @Test
+    @Tag("slow")
     void everyFourthVehicle_equalsTheTruthAtEveryCentre() throws Exception {
         positionsEqualTheTruth(vehicle -> vehicle.hashCode() % 4 == 0, 67);
     }

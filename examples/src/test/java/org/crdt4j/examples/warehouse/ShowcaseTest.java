@@ -4,8 +4,10 @@ package org.crdt4j.examples.warehouse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ShowcaseTest {
 
     @Test

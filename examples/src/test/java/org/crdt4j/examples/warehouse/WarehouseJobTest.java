@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The complete job with all regions in this process. */
+@Tag("slow")
 class WarehouseJobTest {
 
     private static final int EXIT_DONE = 0;

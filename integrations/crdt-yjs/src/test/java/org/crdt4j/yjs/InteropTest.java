@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two documents of the real Yjs and one of ours are edited concurrently; updates arrive late, twice, reordered, or never. */
+@Tag("slow")
 final class InteropTest {
 
     private static final byte[] NOTHING = {};

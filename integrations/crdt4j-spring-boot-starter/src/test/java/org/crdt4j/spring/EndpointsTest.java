@@ -33,6 +33,7 @@ import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.crdt4j.yjs.endpoint.YGrant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -153,6 +154,7 @@ final class EndpointsTest {
     }
 
     @Test
+    @Tag("slow")
     void pathWithoutAccess_endsTheStart() {
         Map.of(
                         "crdt4j.spaces.endpoint.path=/spaces",

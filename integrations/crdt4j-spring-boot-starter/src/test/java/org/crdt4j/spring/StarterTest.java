@@ -19,6 +19,7 @@ import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.LateChange;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.DisposableBean;
@@ -170,6 +171,7 @@ final class StarterTest {
     }
 
     @Test
+    @Tag("slow")
     void wrongSettings_endTheStartAndAreNamed() {
         assertRefused("crdt4j.values.100=no.such.Order", "crdt4j.values.100");
         assertRefused("crdt4j.node.seeds=elsewhere", "write host:port");
