@@ -4,12 +4,10 @@ package org.crdt4j.spaces.client;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -20,6 +18,7 @@ import org.crdt4j.spaces.protocol.Listings;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SpaceList;
+import org.crdt4j.spaces.threads.Waiters;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the server's list of the user's spaces. The public methods are thread-safe, and the client's queue owns the rest. */
@@ -33,7 +32,7 @@ final class MySpaces implements SpaceList {
     private final Observed<Optional<NavigableSet<String>>> known;
 
     /* The futures of the application, by the number of the request that answers them. */
-    private final NavigableMap<Long, CompletableFuture<Set<String>>> waiting = new TreeMap<>();
+    private final Waiters<Long, Set<String>> waiting = new Waiters<>();
     private long requests;
 
     /* The next list, while its parts are arriving. */
@@ -70,8 +69,7 @@ final class MySpaces implements SpaceList {
         CompletableFuture<Set<String>> future = new CompletableFuture<>();
         client.post(
                 () -> {
-                    waiting.values().removeIf(CompletableFuture::isDone); // cancelled, or out of time
-                    waiting.put(++requests, future);
+                    waiting.add(++requests, future);
                     if (client.connection.offline() == null) {
                         ask();
                     }
@@ -123,9 +121,7 @@ final class MySpaces implements SpaceList {
                     .forEach(this::askAbout);
             known.set(Optional.of(names));
         }
-        Map<Long, CompletableFuture<Set<String>>> answered = waiting.headMap(request, true);
-        answered.values().forEach(future -> client.callbacks.execute(() -> future.complete(names)));
-        answered.clear();
+        waiting.complete(number -> number <= request, names, client.callbacks);
     }
 
     /* Access usually changes with the list. Only the answer of the access rule takes a space from the device. */
@@ -144,8 +140,7 @@ final class MySpaces implements SpaceList {
     }
 
     void failAll(String reason) {
-        waiting.values().forEach(future -> fail(future, reason));
-        waiting.clear();
+        waiting.fail(number -> true, number -> new IllegalStateException(reason), client.callbacks);
     }
 
     private void fail(CompletableFuture<Set<String>> future, String reason) {

@@ -2,12 +2,14 @@
 package org.crdt4j.spaces.loaded;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
+import org.crdt4j.spaces.threads.Waiters;
 import org.jspecify.annotations.Nullable;
 
 /** The spaces that a thread is using. Not thread-safe: each thread has its own, while it is within a call. */
@@ -102,8 +104,12 @@ public final class Caller {
         }
         Function<LoadedSpace, CompletableFuture<Void>> confirmation =
                 mayBeAside ? LoadedSpace::confirmationInLogOrAside : LoadedSpace::confirmation;
-        return mine.used.size() == 1
-                ? confirmation.apply(mine.used.iterator().next())
-                : CompletableFuture.allOf(mine.used.stream().map(confirmation).toArray(CompletableFuture<?>[]::new));
+        if (mine.used.size() == 1) {
+            return confirmation.apply(mine.used.iterator().next());
+        }
+        List<CompletableFuture<Void>> parts = mine.used.stream().map(confirmation).toList();
+        CompletableFuture<Void> all = CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new));
+        parts.forEach(part -> Waiters.passCancellation(all, part));
+        return all;
     }
 }

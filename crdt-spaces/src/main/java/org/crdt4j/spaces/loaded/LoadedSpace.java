@@ -40,6 +40,7 @@ import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Head;
+import org.crdt4j.spaces.threads.Waiters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -823,7 +824,7 @@ public final class LoadedSpace extends Cached {
                 result.completeExceptionally(failure);
             }
         });
-        unused = result.whenComplete((done, failure) -> inLog.cancel(false)); // a wait that was given up is forgotten
+        Waiters.passCancellation(result, inLog);
         return result;
     }
 
