@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
@@ -107,7 +108,7 @@ final class Engine {
             client = null;
         } else {
             device = new Device(store, server.network::currentTimeMillis);
-            client = new Client(host, device, server.network, server.tokens, threads.client, threads.callbacks);
+            client = new Client(host, device, server.network, server.tokens, threads);
         }
     }
 
@@ -195,6 +196,13 @@ final class Engine {
         }
 
         @Override
+        public void made(String space, Replica copy, CausalContext events) {
+            if (client != null) {
+                client.made(space, copy, events);
+            }
+        }
+
+        @Override
         public void read(String space, VersionVector before, VersionVector after) {
             if (client != null) {
                 client.otherPrograms().read(space, before, after);
@@ -215,8 +223,8 @@ final class Engine {
         }
 
         @Override
-        public void afterDeletion(Runnable step) {
-            Objects.requireNonNull(client).inQueue(step);
+        public void afterDeletion(String space, Runnable step) {
+            Objects.requireNonNull(client).inQueue(space, step);
         }
 
         @Override

@@ -54,6 +54,11 @@ public abstract class Cached {
         return holders.get() > 2;
     }
 
+    /** Whether any thread is using it now. */
+    public final boolean isUsed() {
+        return holders.get() > 1;
+    }
+
     /** Sets how much of the budget it takes. */
     public final synchronized void resize(long newBytes) {
         if (!isGone) {

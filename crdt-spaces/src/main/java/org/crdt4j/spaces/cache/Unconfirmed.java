@@ -84,6 +84,7 @@ public final class Unconfirmed {
     private volatile boolean needsFold;
     private volatile boolean isClosed;
     private volatile boolean keepsEvents;
+    private volatile Consumer<LocalEvent> made = event -> {};
 
     /* These are written under the monitor, under which no other lock is taken. */
     private volatile long bytes;
@@ -135,6 +136,11 @@ public final class Unconfirmed {
         ReplicaLog.of(replica).attach(this::take, this::changeEnded);
     }
 
+    /** Sets a listener for the local events, except for those that received changes cause. It runs under the lock of the replica. */
+    public void onMade(Consumer<LocalEvent> listener) {
+        made = listener;
+    }
+
     /** Takes no further events. A replica that is being closed may make some, but its successor uses their numbers. */
     public void detach() {
         isClosed = true;
@@ -167,6 +173,9 @@ public final class Unconfirmed {
         List<byte[]> messages = event.isWhole() ? List.of(event.message()) : List.of();
         heldBack.add(new Change(event.origin(), event.last(), new Run(nextAuthor, messages)));
         nextAuthor = null;
+        if (!isReceiving) {
+            made.accept(event);
+        }
         if (event.isWhole()) {
             edited.accept(Replay.size(messages));
         } else {

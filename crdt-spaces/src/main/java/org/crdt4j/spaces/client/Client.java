@@ -2,14 +2,18 @@
 package org.crdt4j.spaces.client;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Frame;
@@ -18,6 +22,7 @@ import org.crdt4j.spaces.sync.DeviceSync;
 import org.crdt4j.spaces.sync.SpaceList;
 import org.crdt4j.spaces.sync.SpaceSync;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.threads.Threads;
 import org.jspecify.annotations.Nullable;
 
 /** Synchronises the spaces that an application uses with a server. Thread-safe. */
@@ -28,7 +33,9 @@ public final class Client {
     final SpaceHost spaces;
     final Device device;
     final Executor callbacks;
+    final Executor trackThreads;
     final Connection connection;
+    final Cursors cursors = new Cursors(this);
     final Tracks tracks = new Tracks(this);
     final Rounds rounds = new Rounds(this);
     final Presences presences = new Presences(this);
@@ -39,28 +46,20 @@ public final class Client {
     private final ClientNetwork network;
     private final Executor queue;
 
-    /* The queue owns this, and the state of the connection, the rounds and the tracks. */
-    private boolean isClosed;
-    private @Nullable SyncReason storeFailure;
+    /* The connection's queue writes these. The requests are null while there is no connection, and no other thread reads them. */
+    private volatile boolean isClosed;
+    private volatile @Nullable SyncReason storeFailure;
+    private @Nullable Requests requests;
+    private CompletableFuture<Void> closing = CompletableFuture.completedFuture(null);
 
-    /**
-     * Creates a client, which does nothing until it is started.
-     *
-     * @param queue runs one task at a time, in order
-     * @param callbacks runs code of the application
-     */
-    public Client(
-            SpaceHost spaces,
-            Device device,
-            ClientNetwork network,
-            Supplier<String> tokens,
-            Executor queue,
-            Executor callbacks) {
+    /** Creates a client, which does nothing until it is started. */
+    public Client(SpaceHost spaces, Device device, ClientNetwork network, Supplier<String> tokens, Threads threads) {
         this.spaces = spaces;
         this.device = device;
         this.network = network;
-        this.queue = queue;
-        this.callbacks = callbacks;
+        queue = threads.client;
+        trackThreads = threads.tracks;
+        callbacks = threads.callbacks;
         otherPrograms = new OtherPrograms(this, spaces.deviceStore());
         overview = new Overview(callbacks);
         mySpaces = new MySpaces(this);
@@ -93,24 +92,41 @@ public final class Client {
         }
         Track track = tracks.byName.computeIfAbsent(space, this::newTrack);
         track.isLeft = false;
-        post(() -> rounds.consider(track));
+        post(() -> introduce(track), () -> {
+            var unused = track.queue.close();
+        });
         return track;
     }
 
+    /* A track hears of connections only from the connection's queue, so it hears of them in order. */
+    private void introduce(Track track) {
+        Requests present = requests;
+        track.post(() -> {
+            track.requests = present;
+            rounds.consider(track);
+        });
+    }
+
+    /** Like {@link #track}, but a space that the application has left stays left. */
+    Track trackAsItIs(String space) {
+        Track known = tracks.byName.get(space);
+        return known == null ? track(space) : known;
+    }
+
     Track newTrack(String space) {
-        return new Track(space, callbacks, overview, connection.offline(), shelf.of(space));
+        return new Track(this, space);
     }
 
     /** Takes the news that a space has a local change. */
     public void edited(String space) {
         Track track = track(space);
         track.edited();
-        if (track.isEditPosted.compareAndSet(false, true)) {
-            post(() -> {
-                track.isEditPosted.set(false);
-                rounds.consider(track);
-            });
-        }
+        track.considerSoon();
+    }
+
+    /** Takes events that the calling thread has made for the application, under the lock of a copy of their space. */
+    public void made(String space, Replica copy, CausalContext events) {
+        track(space).receipts.made(copy, events);
     }
 
     /** Returns the marks that go into each commit of a space. */
@@ -147,8 +163,8 @@ public final class Client {
             storeFailure = failure == null
                     ? null
                     : new SyncReason(SyncReason.Kind.DEVICE_FULL, "the device cannot store changes: " + failure);
-            tracks.active().forEach(rounds::publish);
             overview.setOffline(obstacle());
+            tracks.active().forEach(track -> track.post(() -> rounds.publish(track)));
         });
     }
 
@@ -158,16 +174,16 @@ public final class Client {
         return storeFailure == null ? connection.offline() : storeFailure;
     }
 
-    /** Runs a step in the client's queue, also if the client is closed by then. */
-    public void inQueue(Runnable step) {
-        post(step, step);
+    /** Runs a step in the queue of a space, also if the client is closed by then. */
+    public void inQueue(String space, Runnable step) {
+        trackAsItIs(space).queue.post(step, step);
     }
 
     void post(Runnable step) {
         post(step, () -> {});
     }
 
-    /** Runs a step in the client's queue, or the other one if the client is closed by then. */
+    /** Runs a step in the connection's queue, or the other one if the client is closed by then. It must not use a space. */
     void post(Runnable step, Runnable otherwise) {
         queue.execute(() -> {
             if (isClosed) {
@@ -178,85 +194,78 @@ public final class Client {
         });
     }
 
-    /* What was not confirmed is asked again on the next connection. */
     private void run(Runnable step) {
         try {
             step.run();
-            rounds.proceed();
         } catch (RuntimeException | Error failure) {
-            LOGGER.log(Level.WARNING, "the client connects again after a failure", failure);
-            connection.fail(Reasons.ofDevice(failure, failure.toString()));
+            failed(failure);
         }
     }
 
+    /** Ends the connection after a step has failed, in the connection's queue. What was not confirmed is asked again on the next one. */
+    void failed(Throwable failure) {
+        LOGGER.log(Level.WARNING, "the client connects again after a failure", failure);
+        connection.fail(Reasons.ofDevice(failure, failure.toString()));
+    }
+
+    /** Runs a step in the connection's queue after a delay. */
     void after(Duration delay, Runnable step) {
         network.schedule(delay, () -> post(step));
     }
 
-    /** Runs a step in the client's queue, and waits for its result. */
-    <R> R call(String action, Supplier<R> step) {
-        spaces.checkMayWait(action);
-        CompletableFuture<Boolean> turn = new CompletableFuture<>();
-        CompletableFuture<R> result = turn.thenApply(unused -> step.get());
-        post(
-                () -> turn.complete(true),
-                () -> turn.completeExceptionally(
-                        new IllegalStateException(Reasons.CLOSED.message() + ": open them again")));
-        try {
-            return result.join();
-        } catch (CompletionException failure) {
-            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
-        }
+    /** Runs a step in the queue of a track after a delay. */
+    void after(Track track, Duration delay, Runnable step) {
+        network.schedule(delay, () -> track.post(step));
     }
 
-    /**
-     * Completes a future when the server has the changes that the device has stored, or fails it if the space has been dropped more than
-     * {@code drops} times.
-     *
-     * @param edits the count of the local changes for which it waits, or {@link Track#NO_EDIT}
-     */
-    void await(Track track, int drops, boolean hasChanges, long edits, CompletableFuture<Void> future) {
-        post(
-                () -> {
-                    /* A caller who only waits for the server's state has lost nothing if the space has started again meanwhile. */
-                    if (track.drops.get() != drops && (hasChanges || !track.wasRestarted())) {
-                        track.fail(future, track.dropReason);
-                        return;
-                    } else if (track.joinUpload(edits, future)) {
-                        rounds.publish(track);
-                        return;
-                    }
-                    SyncReason offline = connection.offline();
-                    if (offline != null && offline.kind() == SyncReason.Kind.OTHER_USER) {
-                        connection.open(); // the future fails with that attempt, unless the token has changed
-                    }
-                    track.waiting.removeIf(CompletableFuture::isDone); // cancelled, or out of time
-                    track.waiting.add(future);
-                    connection.retryAfterConflict();
-                    if (!track.mayWrite && track.hasUnsent()) {
-                        track.server = null; // the next request asks whether the user may write by now
-                    }
-                    track.refusal = null; // its cause may be gone
-                    if (edits == Track.NO_EDIT) {
-                        track.heldBack.tryAgain();
-                    }
-                    track.isOutdated = true;
-                    rounds.consider(track);
-                },
-                () -> track.fail(future, Reasons.CLOSED));
+    /** Runs a step for the application, in the queue of a space if that has one, and returns its result. */
+    <R> R call(String space, String action, Supplier<R> step) {
+        spaces.checkMayWait(action);
+        Track track = tracks.byName.get(space);
+        if (isClosed) {
+            throw Reasons.closed();
+        }
+        return track == null ? step.get() : track.queue.call(step);
     }
 
     void connected() {
-        rounds.connected();
+        Requests opened = new Requests(this);
+        requests = opened;
         overview.setOffline(obstacle());
+        List<Requests.Watched> settled = new ArrayList<>();
+        for (Track track : tracks.all()) {
+            long tag = !track.isLeft && rounds.isSettled(track) ? track.cursor.tag() : Frame.NO_TAG;
+            if (tag != Frame.NO_TAG) {
+                settled.add(new Requests.Watched(track, tag));
+            }
+            track.post(() -> rounds.connected(track, opened, tag));
+        }
+        opened.watch(settled);
         presences.connected();
         mySpaces.connected();
     }
 
-    void disconnected() {
+    /** Takes the end of a connection or of an attempt. {@code failure} is null unless the waiting futures fail. */
+    void disconnected(@Nullable SyncReason failure) {
+        if (requests != null) {
+            requests.end();
+            requests = null;
+        }
+        tracks.all().forEach(track -> track.post(() -> rounds.disconnected(track, failure)));
         overview.setOffline(obstacle());
-        rounds.disconnected();
         presences.disconnected();
+    }
+
+    /** Makes the server send something, if there is a connection and no answer is due anyway. */
+    void ping() {
+        if (requests != null) {
+            requests.ping();
+        }
+    }
+
+    /** Counts a beat, and returns whether requests have had no answer for minutes. */
+    boolean isStuck() {
+        return requests != null && requests.isStuck();
     }
 
     void handle(Frame frame) {
@@ -265,28 +274,34 @@ public final class Client {
         } else if (frame instanceof Frame.Listed listed) {
             mySpaces.take(listed);
         } else {
-            rounds.handle(frame);
+            Objects.requireNonNull(requests).handle(frame);
         }
     }
 
     /** Disconnects, and returns a future that completes when the client no longer uses the spaces. Unsent changes wait for the next start. */
     public CompletableFuture<Void> close() {
-        return CompletableFuture.runAsync(
-                () -> {
-                    if (isClosed) {
-                        return;
-                    }
-                    isClosed = true;
-                    tracks.byName.values().forEach(track -> track.fail(Reasons.CLOSED));
-                    mySpaces.failAll(Reasons.CLOSED.message());
-                    connection.close(Reasons.CLOSED);
-                    try {
-                        tracks.save();
-                    } catch (RuntimeException failure) { // the next start asks the server about more spaces
-                        LOGGER.log(Level.DEBUG, "the cursors cannot be saved", failure);
-                    }
-                },
-                queue);
+        return CompletableFuture.supplyAsync(this::beginClosing, queue).thenCompose(ended -> ended);
+    }
+
+    private CompletableFuture<Void> beginClosing() {
+        if (!isClosed) {
+            isClosed = true;
+            mySpaces.failAll(Reasons.CLOSED.message());
+            connection.close(Reasons.CLOSED);
+            closing = CompletableFuture.allOf(tracks.all().stream()
+                            .map(track -> track.queue.close())
+                            .toArray(CompletableFuture<?>[]::new))
+                    .thenRun(this::saveCursors);
+        }
+        return closing;
+    }
+
+    private void saveCursors() {
+        try {
+            cursors.save();
+        } catch (RuntimeException failure) { // the next start asks the server about more spaces
+            LOGGER.log(Level.DEBUG, "the cursors cannot be saved", failure);
+        }
     }
 
     /** Takes the log of a space before a snapshot replaces it. It uses the store on the calling thread. */

@@ -21,7 +21,7 @@ import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a client connected and logged in. The client's queue owns it. */
+/** Keeps a client connected and logged in. The connection's queue owns it. Any thread may read what is volatile. */
 final class Connection {
 
     private static final int MAX_FRAME_BYTES = 16 << 20;
@@ -44,8 +44,8 @@ final class Connection {
     private @Nullable Attempt current;
     private int failures;
     private int replacements;
-    private int maxMessageBytes;
-    private Set<Capability> capabilities = Set.of();
+    private volatile int maxMessageBytes;
+    private volatile Set<Capability> capabilities = Set.of();
 
     /** Why there is no connection; null if there is one. */
     private volatile @Nullable SyncReason offline = Reasons.CONNECTING;
@@ -97,11 +97,13 @@ final class Connection {
         }
     }
 
-    /** Connects now if the classes conflicted last time, so that a caller learns soon whether they still do. */
+    /** Connects soon if the classes or the user conflicted last time, so that a caller learns whether they still do. Thread-safe. */
     void retryAfterConflict() {
         SyncReason reason = offline;
-        if (reason != null && reason.kind() == SyncReason.Kind.CONFLICTING_CLASSES) {
-            open();
+        if (reason != null
+                && (reason.kind() == SyncReason.Kind.CONFLICTING_CLASSES
+                        || reason.kind() == SyncReason.Kind.OTHER_USER)) {
+            client.post(this::open);
         }
     }
 
@@ -113,12 +115,16 @@ final class Connection {
 
     /** Ends the connection or the attempt, and tries again after a pause. There is none if the application has asked for a new connection. */
     void fail(SyncReason reason) {
+        fail(reason, false);
+    }
+
+    private void fail(SyncReason reason, boolean failsFutures) {
         if (current == null) {
             return;
         }
         Client.LOGGER.log(failures == 0 ? Level.INFO : Level.DEBUG, "the client is offline: {0}", reason.message());
         boolean isAskedFor = current.isDoubted;
-        close(reason);
+        close(reason, failsFutures);
         int count = ++failures;
         if (isAskedFor) {
             open();
@@ -132,12 +138,16 @@ final class Connection {
     }
 
     void close(SyncReason reason) {
+        close(reason, false);
+    }
+
+    private void close(SyncReason reason, boolean failsFutures) {
         if (current != null && current.socket != null) {
             current.socket.close(NORMAL, "");
         }
         current = null;
         offline = reason;
-        client.disconnected();
+        client.disconnected(failsFutures ? reason : null);
     }
 
     private final class Attempt implements SocketSession {
@@ -155,7 +165,7 @@ final class Connection {
         private boolean isProbing;
         private long messages;
 
-        /* Runs a step in the client's queue, unless this attempt is over by then. */
+        /* Runs a step in the connection's queue, unless this attempt is over by then. */
         private void post(Runnable step) {
             client.post(() -> {
                 if (current == this) {
@@ -208,9 +218,7 @@ final class Connection {
             }
             isProbing = true;
             long before = messages;
-            if (offline == null) {
-                client.rounds.ping();
-            }
+            client.ping();
             client.after(PROBE.multipliedBy(1L << Math.min(replacements, MAX_PROBE_DOUBLINGS)), () -> {
                 isProbing = false;
                 if (current == this && messages == before) {
@@ -224,7 +232,7 @@ final class Connection {
         void beat() {
             if (current != this) {
                 return;
-            } else if (++silentBeats > SILENT_BEATS || client.rounds.isStuck()) {
+            } else if (++silentBeats > SILENT_BEATS || client.isStuck()) {
                 fail(Reasons.NO_ANSWER);
                 return;
             } else if (offline == null) {
@@ -270,8 +278,7 @@ final class Connection {
             } else if (frame instanceof Frame.Offer offer) {
                 SyncReason otherUser = Owner.claim(client.spaces.deviceStore(), offer.user());
                 if (otherUser != null) {
-                    client.tracks.active().forEach(track -> track.fail(otherUser));
-                    fail(otherUser);
+                    fail(otherUser, true);
                     return;
                 }
                 begin(offer.capabilities());
@@ -279,15 +286,14 @@ final class Connection {
                 send(new Frame.Leave(Secrets.SPACE));
                 begin(Set.of());
             } else {
-                throw Rounds.outOfPlace();
+                throw Requests.outOfPlace();
             }
         }
 
         private void compare(Frame.Classes classes) {
             SyncReason conflict = serverClasses.compare(classes.layouts());
             if (conflict != null) {
-                client.tracks.byName.values().forEach(track -> track.fail(conflict));
-                fail(conflict);
+                fail(conflict, true);
             }
         }
 

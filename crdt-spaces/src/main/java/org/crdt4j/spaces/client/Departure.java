@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * were taken from it. So whenever the program ends, each change that the device has stored is either in the space or set aside.
  *
  * <p>The application may change the loaded copy until that is closed. The store refuses these changes, so they become further pieces of work.
- * The client's queue owns this, except where a method says otherwise.
+ * The queue of its track owns this, except where a method says otherwise.
  */
 final class Departure implements LastChanges.Keeper {
 
@@ -148,7 +148,7 @@ final class Departure implements LastChanges.Keeper {
     public void closed() {
         Taken last = taken;
         if (last != null) {
-            client.post(() -> end(last));
+            track.post(() -> end(last));
         }
     }
 
@@ -185,18 +185,20 @@ final class Departure implements LastChanges.Keeper {
     /* The result is false if the step fails, or if the client is closed before it. */
     private static CompletableFuture<Boolean> store(Client client, String space, BooleanSupplier step) {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        client.post(
-                () -> {
-                    try {
-                        result.complete(step.getAsBoolean());
-                    } catch (RuntimeException failure) { // onLost has got them
-                        Client.LOGGER.log(
-                                Level.WARNING, "changes of space '" + space + "' cannot be set aside", failure);
-                    } finally {
-                        result.complete(false);
-                    }
-                },
-                () -> result.complete(false));
+        client.trackAsItIs(space)
+                .queue
+                .post(
+                        () -> {
+                            try {
+                                result.complete(step.getAsBoolean());
+                            } catch (RuntimeException failure) { // onLost has got them
+                                Client.LOGGER.log(
+                                        Level.WARNING, "changes of space '" + space + "' cannot be set aside", failure);
+                            } finally {
+                                result.complete(false);
+                            }
+                        },
+                        () -> result.complete(false));
         return result;
     }
 

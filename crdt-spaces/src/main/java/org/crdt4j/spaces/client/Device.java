@@ -57,7 +57,7 @@ public final class Device {
 
     /**
      * Takes the time of the server. Only a clock that is behind is remembered: if it is set right meanwhile, writes are too late, which an
-     * upload corrects. Only the client's queue calls this.
+     * upload corrects. Only the connection's queue calls this.
      *
      * @param delayMillis how long that time may have been on its way
      */

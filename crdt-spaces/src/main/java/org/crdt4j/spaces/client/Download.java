@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of one answer while they arrive. Nothing of them is applied before all have come. If they come in blocks, the device keeps these
- * when the download breaks, and the next answer leaves them out. The client's queue owns it.
+ * when the download breaks, and the next answer leaves them out. The queue of its track owns it.
  */
 final class Download {
 
@@ -46,10 +46,10 @@ final class Download {
         held = HeldBlocks.read(client, track, most);
     }
 
-    /** Shows those blocks to the server. The request has to follow at once. */
-    void announce() {
+    /** Adds the frame that shows those blocks to the server. The request has to follow at once. */
+    void announce(List<Frame> frames) {
         if (!held.isEmpty() && client.connection.supports(Capability.BLOCKS)) {
-            client.connection.send(new Frame.Held(held.stream().map(Block::key).toList()));
+            frames.add(new Frame.Held(held.stream().map(Block::key).toList()));
         }
     }
 

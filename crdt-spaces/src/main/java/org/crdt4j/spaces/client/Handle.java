@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.crdt4j.causality.CausalContext;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.LostChangesException;
@@ -19,7 +16,7 @@ import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.sync.SyncStatus;
-import org.jspecify.annotations.Nullable;
+import org.crdt4j.spaces.threads.Waiters;
 
 /** What the application holds of a space's synchronisation. Thread-safe. */
 final class Handle implements SpaceSync {
@@ -56,77 +53,40 @@ final class Handle implements SpaceSync {
     public CompletableFuture<Void> confirm(Runnable changes) {
         Objects.requireNonNull(changes, "changes");
         Track track = client.track(space);
-        AtomicReference<CausalContext> made = new AtomicReference<>(CausalContext.empty());
-        CompletableFuture<Void> sent = confirm(() -> made.set(eventsOf(changes)), true);
-        return unlessRefused(sent, () -> {
-            CausalContext events = track.heldBack.withoutRepetitions(Objects.requireNonNull(made.get()));
-            SyncReason refusal = track.refused.reasonFor(events);
-            return refusal == null ? track.heldBack.reasonFor(events) : refusal;
-        });
-    }
-
-    private CompletableFuture<Void> unlessRefused(CompletableFuture<Void> sent, Supplier<@Nullable SyncReason> reason) {
-        CompletableFuture<Void> future = new CompletableFuture<>();
-        var unused = sent.whenComplete((done, failure) -> {
-            SyncReason refusal = reason.get();
-            if (refusal != null || failure != null) { // the server confirms withdrawn events too, without their content
-                future.completeExceptionally(refusal == null ? failure : new SyncException(space, refusal));
-            } else {
-                future.complete(null);
+        Receipts.Receipt receipt = track.receipts.open();
+        int generation = track.cursor.generation();
+        CompletableFuture<Void> onDevice = track.receipts.collect(receipt, () -> client.spaces.confirm(space, changes));
+        var unused = onDevice.whenComplete((stored, failure) -> {
+            if (failure == null) {
+                track.await(receipt);
+            } else if (!receipt.future.isDone()) {
+                Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+                SyncReason reason = isRevocation(cause, generation)
+                        ? Reasons.NO_ACCESS
+                        : Reasons.ofDevice(cause, String.valueOf(cause.getMessage()));
+                track.receipts.failUnstored(receipt, reason, cause);
             }
         });
-        return future;
-    }
-
-    /* returns the events that the space gets while some code runs */
-    private CausalContext eventsOf(Runnable changes) {
-        CausalContext before = events();
-        changes.run();
-        return events().minus(before);
-    }
-
-    private CausalContext events() {
-        return client.spaces.use(
-                space, loaded -> CausalContext.of(loaded.replica().version()));
+        Waiters.passCancellation(receipt.future, onDevice);
+        return receipt.future;
     }
 
     @Override
     public CompletableFuture<Void> synced() {
         Track track = client.track(space);
-        CompletableFuture<Void> sent = confirm(() -> {}, false);
-        CompletableFuture<Void> future = unlessRefused(
-                sent, () -> sent.isCompletedExceptionally() ? null : track.heldBack.reason(client.shelf.of(space)));
-        var unused = future.whenComplete(
-                (done, failure) -> sent.cancel(false)); // the client forgets a wait that was given up
-        return future;
-    }
-
-    private CompletableFuture<Void> confirm(Runnable changes, boolean mayJoinUpload) {
-        Track track = client.track(space);
-        long before = track.edits.get();
-        int drops = track.drops.get();
-        int generation = track.cursor.generation();
-        boolean hadUnsent = track.hasUnsent();
+        CompletableFuture<Void> sent = confirm(() -> {});
         CompletableFuture<Void> future = new CompletableFuture<>();
-        CompletableFuture<Void> onDevice = client.spaces.confirm(space, changes);
-        long edits = track.edits.get();
-        var unused = onDevice.whenComplete((stored, failure) -> {
-            if (failure == null) {
-                client.await(
-                        track,
-                        drops,
-                        hadUnsent || edits > before,
-                        mayJoinUpload && edits > before ? edits : Track.NO_EDIT,
-                        future);
+        var unused = sent.whenComplete((done, failure) -> {
+            SyncReason heldBack = track.heldBack.reason(client.shelf.of(space));
+            if (failure != null) {
+                future.completeExceptionally(failure);
+            } else if (heldBack != null) {
+                future.completeExceptionally(new SyncException(space, heldBack, true));
             } else {
-                Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                track.fail(
-                        future,
-                        isRevocation(cause, generation)
-                                ? Reasons.NO_ACCESS
-                                : Reasons.ofDevice(cause, String.valueOf(cause.getMessage())));
+                future.complete(null);
             }
         });
+        Waiters.passCancellation(future, sent);
         return future;
     }
 
@@ -145,7 +105,7 @@ final class Handle implements SpaceSync {
     @Override
     public ReplicaObjects reset() {
         Track track = client.track(space);
-        return client.call("reset", () -> client.rounds.reset(track));
+        return client.call(space, "reset", () -> client.rounds.reset(track));
     }
 
     @Override
@@ -158,7 +118,7 @@ final class Handle implements SpaceSync {
     @Override
     public ReplicaObjects deleteFromDevice() {
         Track track = client.track(space);
-        return client.call("deleteFromDevice", () -> {
+        return client.call(space, "deleteFromDevice", () -> {
             client.presences.end(space);
             return client.rounds.leave(track);
         });

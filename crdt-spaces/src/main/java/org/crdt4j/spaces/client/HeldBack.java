@@ -9,12 +9,10 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Withdrawal;
@@ -26,21 +24,18 @@ import org.jspecify.annotations.Nullable;
  * Sends what the server of one space could not take, once it can: work that {@link Obstacles} has held back, and initial content.
  *
  * <p>Both stay in their space, and each has an identity of its own, which the uploads of other changes leave out. An attempt is a part by
- * itself, so its failure delays nothing else. The client's queue owns this, except where a method says otherwise.
+ * itself, so its failure delays nothing else. The queue of its track owns this, except where a method says otherwise.
  */
 final class HeldBack {
 
     /* Another program on the same store may have kept work, and not have stored the withdrawal yet. */
     private static final Duration TIME_OF_A_WITHDRAWAL = Duration.ofMinutes(1);
 
-    private record Refused(CausalContext events, Set<String> objects, SyncReason reason) {}
-
-    /* since the start of the client: initial content by its identity, and withdrawn events by the identity that repeats them */
-    private final Map<ReplicaId, Refused> initial = new ConcurrentHashMap<>();
-    private final Map<ReplicaId, Refused> withdrawn = new ConcurrentHashMap<>();
+    /* since the start of the client: why initial content was refused, by its identity */
+    private final Map<ReplicaId, SyncReason> initial = new ConcurrentHashMap<>();
 
     /* the identities of all repetitions since the start of the client */
-    private final Set<ReplicaId> repeaters = ConcurrentHashMap.newKeySet();
+    private final Set<ReplicaId> repeaters = new HashSet<>();
 
     /* The identities of work that has lost its content. The server gets their empty events like any others. */
     private final Set<ReplicaId> lost = new HashSet<>();
@@ -54,9 +49,10 @@ final class HeldBack {
     private boolean isPausing;
 
     /** Records that a server has refused initial content. */
-    void refused(Withdrawal.Change content, SyncReason reason) {
+    void refused(Track track, Withdrawal.Change content, SyncReason reason) {
         ReplicaId identity = content.events().origin(0);
-        initial.put(identity, new Refused(content.events(), content.objects(), reason));
+        initial.put(identity, reason);
+        track.receipts.fail(content.events(), reason, true);
         waitingInitial.add(identity);
     }
 
@@ -66,34 +62,22 @@ final class HeldBack {
     }
 
     /** Records the repetitions of a withdrawal, which may include work that was held back before. */
-    void withdrawn(Map<Withdrawal.Repetition, SyncReason> repetitions, List<Work> replaced) {
-        repetitions.forEach((repetition, reason) -> {
-            CausalContext events = repetition.withdrawn().origins().stream()
-                    .map(withdrawn::get)
-                    .filter(Objects::nonNull)
-                    .map(Refused::events)
-                    .reduce(repetition.withdrawn(), CausalContext::join);
-            repeaters.add(repetition.identity());
-            withdrawn.put(repetition.identity(), new Refused(events, Set.of(), reason));
-        });
-        replaced.forEach(work -> withdrawn.remove(work.identity()));
+    void withdrawn(Track track, List<Withdrawal.Repetition> repetitions) {
+        for (Withdrawal.Repetition each : repetitions) {
+            repeaters.add(each.identity());
+            track.receipts.moved(each.withdrawn(), CausalContext.of(each.to()).minus(CausalContext.of(each.from())));
+        }
     }
 
-    /** Returns some events without those of repetitions, which the client may make while the application makes a change. Thread-safe. */
-    CausalContext withoutRepetitions(CausalContext events) {
-        MutableCausalContext others = new MutableCausalContext();
-        events.forEachInterval((origin, first, last) -> {
-            if (!repeaters.contains(origin)) {
-                others.addInterval(origin, first, last);
-            }
-        });
-        return others.snapshot();
+    /** Fails the futures of the work that is still held back when an upload is complete. */
+    void leftOut(Client client, Track track) {
+        client.shelf.inSpace(track.space).forEach(work -> track.receipts.fail(work.events(), work.reason(), true));
     }
 
     /** Records that the server will never get the content of some work. */
-    void lost(Work work, SyncReason reason) {
+    void lost(Track track, Work work, SyncReason reason) {
         lost.add(work.identity());
-        withdrawn.computeIfPresent(work.identity(), (any, was) -> new Refused(was.events, was.objects, reason));
+        track.receipts.fail(work.events(), reason, false);
     }
 
     boolean isLost(Work work) {
@@ -105,26 +89,14 @@ final class HeldBack {
         List<Work> included = client.shelf.inSpace(track.space).stream()
                 .filter(work -> events.covers(work.events()))
                 .toList();
-        included.forEach(work -> lost(work, reason));
+        included.forEach(work -> lost(track, work, reason));
         client.shelf.discard(included);
-    }
-
-    /** Returns why the server lacks the content of some of these events, or null. Thread-safe. */
-    @Nullable
-    SyncReason reasonFor(CausalContext events) {
-        return Stream.concat(initial.values().stream(), withdrawn.values().stream())
-                .filter(each -> !events.minus(each.events).equals(events))
-                .map(Refused::reason)
-                .findFirst()
-                .orElse(null);
     }
 
     /** Returns why initial content or some of the work of the space is held back, or null if nothing is. Thread-safe. */
     @Nullable
     SyncReason reason(List<Work> setAside) {
-        return Stream.concat(
-                        setAside.stream().filter(Work::isHeldBack).map(Work::reason),
-                        initial.values().stream().map(Refused::reason))
+        return Stream.concat(setAside.stream().filter(Work::isHeldBack).map(Work::reason), initial.values().stream())
                 .findFirst()
                 .orElse(null);
     }
@@ -258,9 +230,6 @@ final class HeldBack {
                 .filter(work -> CausalContext.of(server).covers(work.events()))
                 .toList();
         client.shelf.discard(taken);
-        Set<ReplicaId> open = new HashSet<>(lost);
-        client.shelf.inSpace(track.space).forEach(work -> open.add(work.identity()));
-        withdrawn.keySet().removeIf(identity -> server.get(identity) > 0 && !open.contains(identity));
     }
 
     /** Makes everything due, since the server may be another one by now, or the application asks for it. */
@@ -277,14 +246,14 @@ final class HeldBack {
 
     /** Starts the pause after which all is tried again, unless it is running. Each pause is longer than the one before. */
     void schedule(Client client, Track track) {
-        if (track.parts.isEmpty()) {
+        if (!track.isUploading()) {
             byPart.clear();
         }
         if (reason(client.shelf.of(track.space)) == null) {
             pauses = 0;
         } else if (!isPausing) {
             isPausing = true;
-            client.after(Retries.longPause(pauses++), () -> {
+            client.after(track, Retries.longPause(pauses++), () -> {
                 isPausing = false;
                 tryAgain();
                 client.rounds.consider(track);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The blocks of unfinished downloads. They are marks of their space, so they last over a restart, and leave the device with the space. Blocks
- * that cannot be stored are downloaded again. The client's queue owns them.
+ * that cannot be stored are downloaded again. The queue of their track owns them.
  */
 @SuppressWarnings("NullAway") // it cannot see that the values of marks may be null
 final class HeldBlocks {

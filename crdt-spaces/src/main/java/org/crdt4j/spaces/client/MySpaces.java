@@ -21,7 +21,7 @@ import org.crdt4j.spaces.sync.SpaceList;
 import org.crdt4j.spaces.threads.Waiters;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the server's list of the user's spaces. The public methods are thread-safe, and the client's queue owns the rest. */
+/** Follows the server's list of the user's spaces. The public methods are thread-safe, and the connection's queue owns the rest. */
 final class MySpaces implements SpaceList {
 
     private static final String MARK = "listed";
@@ -127,8 +127,7 @@ final class MySpaces implements SpaceList {
     /* Access usually changes with the list. Only the answer of the access rule takes a space from the device. */
     private void askAbout(@Nullable Track track) {
         if (track != null) {
-            track.isOutdated = true;
-            client.rounds.consider(track);
+            track.post(() -> client.rounds.outdated(track));
         }
     }
 

@@ -3,10 +3,8 @@ package org.crdt4j.spaces.client;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.crdt4j.causality.CausalContext;
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The repetition is in the space, so the user removes or overwrites its values like any others. A server cannot take a change that refers to
  * it. So it is then withdrawn in its turn, together with the changes that depend on it, and only what is left of them is made again.
  *
- * <p>Used once, by the client's queue, under the lock of the replica.
+ * <p>Used once, by the queue of its track, under the lock of the replica.
  */
 final class Obstacles {
 
@@ -115,7 +113,9 @@ final class Obstacles {
                 .filter(change -> refused.covers(change.events()))
                 .toList();
         /* Other devices may have the same initial events, so these are never withdrawn. They need not be, since each has its own identity. */
-        named.stream().filter(Obstacles::isInitialContent).forEach(change -> track.heldBack.refused(change, reason));
+        named.stream()
+                .filter(Obstacles::isInitialContent)
+                .forEach(change -> track.heldBack.refused(track, change, reason));
         CausalContext own = besideInitialContent(refused);
         if (own.isEmpty()) {
             return named.isEmpty() ? Outcome.INSEPARABLE : Outcome.HELD_BACK;
@@ -138,7 +138,7 @@ final class Obstacles {
     /** Withdraws one or more pieces of work that are {@linkplain #inTheWay in the way}. */
     Outcome withdrawAgain(List<Work> pieces) {
         List<Work> empty = pieces.stream().filter(this::isWithdrawnAlready).toList();
-        empty.forEach(work -> track.heldBack.lost(work, work.reason()));
+        empty.forEach(work -> track.heldBack.lost(track, work, work.reason()));
         Outcome outcome =
                 empty.isEmpty() ? withdraw(eventsOfWork(pieces), pieces.get(0).reason(), true) : Outcome.HELD_BACK;
         List<Work> discarded = pieces.stream().filter(Work::isDiscarded).toList();
@@ -210,7 +210,7 @@ final class Obstacles {
             return Outcome.HELD_BACK;
         }
         log.withdraw(plan, repetitions.stream().map(Withdrawal.Repetition::push).toList(), client.spaces.settings());
-        discarded.forEach(work -> track.heldBack.lost(work, work.reason()));
+        discarded.forEach(work -> track.heldBack.lost(track, work, work.reason()));
         return Outcome.HELD_BACK;
     }
 
@@ -223,7 +223,6 @@ final class Obstacles {
             byte @Nullable [] turn) {
         List<Work> replaced = along.stream().filter(Work::isHeldBack).toList();
         List<Shelf.Piece> pieces = new ArrayList<>();
-        Map<Withdrawal.Repetition, SyncReason> reasons = new HashMap<>();
         for (Withdrawal.Repetition each : repetitions) {
             SyncReason why = replaced.stream()
                     .filter(work -> each.withdrawn().covers(work.events()))
@@ -235,12 +234,11 @@ final class Obstacles {
                     RefusedChanges.keyOf(each.withdrawn()),
                     why,
                     new OwnChanges(each.from(), each.to(), read.objects(), read.messages(), read.surroundings())));
-            reasons.put(each, why);
         }
         boolean isKept =
                 client.shelf.holdBack(turn, track.space, track.cursor.signed().generation(), pieces, replaced);
         if (isKept) {
-            track.heldBack.withdrawn(reasons, replaced);
+            track.heldBack.withdrawn(track, repetitions);
         }
         return isKept;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,7 +12,7 @@ import org.crdt4j.spaces.store.Store;
 
 /**
  * Finds what other programs have written to the store of the device, since they may end before they have sent it. A loaded space reports what
- * it reads, and the feed of the store names the other spaces. The public methods are thread-safe; the client's queue owns the state.
+ * it reads, and the feed of the store names the other spaces. The public methods are thread-safe; the connection's queue owns the state.
  */
 public final class OtherPrograms {
 
@@ -43,7 +44,7 @@ public final class OtherPrograms {
         Track track = client.tracks.byName.get(space);
         int known = track == null ? head.generation() : track.cursor.generation();
         if (track != null && (known == Cursor.ANY ? head.position() > 0 : known != head.generation())) {
-            client.post(() -> attempt(() -> client.tracks.catchUp(track, head.generation())));
+            track.post(() -> attempt(() -> client.tracks.catchUp(track, head.generation())));
         }
     }
 
@@ -65,7 +66,9 @@ public final class OtherPrograms {
         if (isCheckPosted.compareAndSet(false, true)) {
             client.post(() -> {
                 isCheckPosted.set(false);
-                attempt(this::check);
+                attempt(() -> {
+                    var unused = check();
+                });
             });
         }
     }
@@ -79,24 +82,23 @@ public final class OtherPrograms {
         }
     }
 
-    /** Looks at the spaces that have changed since the last call. */
-    void check() {
+    /** Looks at the spaces that have changed since the last call. The future completes when their queues have done that. */
+    CompletableFuture<Void> check() {
         Store store = client.spaces.deviceStore();
         /* Reading the feed writes to the store. A store that two programs never had open at once has only one identity. */
         isShared = isShared || (!isExclusive && store.identities().size() > 1);
         if (!isShared) {
-            return;
+            return CompletableFuture.completedFuture(null);
         }
+        List<CompletableFuture<Void>> looks = new ArrayList<>();
         boolean hasDeletion = false;
         for (List<Store.Changed> page = store.feed(position, PAGE);
                 !page.isEmpty();
                 page = store.feed(position, PAGE)) {
             for (Store.Changed changed : page) {
                 hasDeletion |= changed.head().generation() > 0 && isOfAnotherGeneration(changed);
-                if (changed.head().position() > 0 && !client.spaces.isLoaded(changed.space())) {
-                    client.tracks.compare(changed.space(), changed.head());
-                } else {
-                    client.spaces.refresh(changed.space(), changed.head().tag());
+                if (changed.head().position() > 0 || client.tracks.byName.containsKey(changed.space())) {
+                    looks.add(lookAt(client.trackAsItIs(changed.space()), changed.head(), position));
                 }
                 position = changed.position();
             }
@@ -104,6 +106,29 @@ public final class OtherPrograms {
         if (hasDeletion) {
             client.shelf.load();
         }
+        return CompletableFuture.allOf(looks.toArray(CompletableFuture<?>[]::new));
+    }
+
+    /* After a failure, the next check reads the feed again from the position before this change. */
+    private CompletableFuture<Void> lookAt(Track track, Store.Head head, long before) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        Runnable look = () -> {
+            try {
+                if (head.position() > 0 && !client.spaces.isLoaded(track.space)) {
+                    client.tracks.compare(track, head);
+                } else {
+                    client.spaces.refresh(track.space, head.tag());
+                }
+            } catch (RuntimeException failure) {
+                client.post(() -> position = Math.min(position, before));
+                done.completeExceptionally(failure);
+                throw failure;
+            } finally {
+                done.complete(null);
+            }
+        };
+        track.queue.post(() -> attempt(look), () -> done.complete(null));
+        return done;
     }
 
     private boolean isOfAnotherGeneration(Store.Changed changed) {

@@ -15,7 +15,7 @@ import org.crdt4j.spaces.sync.Presence;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
 
-/** The spaces in which a client is present. Thread-safe; what takes or sends frames runs in the client's queue. */
+/** The spaces in which a client is present. Thread-safe; what takes or sends frames runs in the connection's queue. */
 final class Presences {
 
     /* States that are set within this time after one was sent are sent as one. */

@@ -59,6 +59,11 @@ final class Reasons {
 
     private Reasons() {}
 
+    /** Returns the exception for a call that needs open spaces. */
+    static IllegalStateException closed() {
+        return new IllegalStateException(CLOSED.message() + ": open them again");
+    }
+
     /** Returns the reason for a sentence that a server has sent without a kind. */
     static SyncReason ofServer(String sentence) {
         Kind kind = SENTENCES.entrySet().stream()

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
@@ -21,11 +20,10 @@ import org.crdt4j.spaces.loaded.DeviceLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.SyncReason;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the changes of one space that the rule of a server has refused out of that space, and sets them aside. The server has stored nothing
- * of such an upload, so the next one brings the rest. Changes that the server may take later are left to {@link Obstacles}. The client's queue owns it, except where a method says otherwise.
+ * of such an upload, so the next one brings the rest. Changes that the server may take later are left to {@link Obstacles}. The queue of its track owns it.
  */
 final class RefusedChanges {
 
@@ -37,21 +35,8 @@ final class RefusedChanges {
     /** Whether the present upload has nothing but what the server has lost. */
     boolean bringsBackOnly;
 
-    /* since the start of the client, for the futures of these changes */
-    private final List<Withdrawn> withdrawn = new CopyOnWriteArrayList<>();
-
     /* own events that are known to have no content of the user */
     private CausalContext emptied = CausalContext.empty();
-
-    /** Returns why some of these events were withdrawn, or null if none was. Thread-safe. */
-    @Nullable
-    SyncReason reasonFor(CausalContext events) {
-        return withdrawn.stream()
-                .filter(each -> !events.minus(each.events).equals(events))
-                .map(Withdrawn::reason)
-                .findFirst()
-                .orElse(null);
-    }
 
     /** Records how an upload is made that leads from the version of the server to that of the device. */
     void planned(Track track, VersionVector server, VersionVector version, boolean hasChangesAsMade) {
@@ -68,10 +53,10 @@ final class RefusedChanges {
      */
     boolean take(Client client, Track track, VersionVector server, List<Frame.RefusedEvents> named, SyncReason reason) {
         if (!named.isEmpty() && reason.kind() == SyncReason.Kind.RULE) {
-            track.sendsState = false;
+            track.form = UploadForm.USUAL;
             return takeOfRule(client, track, server, named);
-        } else if (!named.isEmpty() && !isAsMade && !track.sendsAsMade) {
-            track.sendsAsMade = true;
+        } else if (!named.isEmpty() && !isAsMade && track.form == UploadForm.USUAL) {
+            track.form = UploadForm.AS_MADE;
             track.dropUpload();
             return true;
         }
@@ -82,10 +67,10 @@ final class RefusedChanges {
                         track,
                         server,
                         found -> found.holdBack(named.get(0).events(), reason));
-        if (outcome == Obstacles.Outcome.LEFT || track.sendsState) {
+        if (outcome == Obstacles.Outcome.LEFT || track.form == UploadForm.STATE) {
             track.refuse(reason);
         } else {
-            track.sendsState = outcome == Obstacles.Outcome.INSEPARABLE;
+            track.form = outcome == Obstacles.Outcome.INSEPARABLE ? UploadForm.STATE : track.form;
             track.dropUpload();
         }
         return true;
@@ -134,7 +119,7 @@ final class RefusedChanges {
     /* Withdraws what a rule has refused, with the changes that depend on it. Returns false if the space had to leave the device for that. */
     private boolean withdraw(Client client, Track track, List<Frame.RefusedEvents> refused) {
         SyncReason first = reasonOf(refused.get(0));
-        boolean isPartlyStored = !isAsMade && track.doneBytes > 0;
+        boolean isPartlyStored = !isAsMade && track.doneBytes() > 0;
         track.dropUpload();
         Outcome outcome = client.spaces.use(
                 track.space,
@@ -143,7 +128,7 @@ final class RefusedChanges {
                                 () -> isPartlyStored ? Outcome.NOT_SINGLY : setAside(client, track, loaded, refused)));
         if (outcome == Outcome.NOT_SINGLY) {
             client.tracks.drop(track, SpaceHost.Cause.ASKED, first);
-            track.fail(first);
+            track.receipts.failDropped();
         } else if (outcome == Outcome.NOT_OWN) {
             track.refuse(first);
         }
@@ -193,7 +178,7 @@ final class RefusedChanges {
             }
         }
         log.withdraw(plan, client.spaces.settings());
-        withdrawn.addAll(now);
+        now.forEach(each -> track.receipts.fail(each.events, each.reason, false));
         now.forEach(each -> track.heldBack.refusedWith(client, track, each.events, each.reason));
         emptied = isAsMade ? emptied : unsent;
         return Outcome.WITHDRAWN;

@@ -3,13 +3,14 @@ package org.crdt4j.spaces.client;
 
 import java.time.Duration;
 import java.util.Objects;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the refused changes of one space are tried again. The cause may end with a change of the space, here or at the server, so
  * such a change leads to an attempt after a short pause. It may also end unnoticed, so there is an attempt after a long pause in any case.
- * Both pauses grow with each refusal. The client's queue owns it.
+ * Both pauses grow with each refusal. The queue of its track owns it.
  */
 final class Retries {
 
@@ -23,6 +24,9 @@ final class Retries {
 
     /** The count of the local changes in the last attempt, including the events that making its upload has caused. */
     long triedEdits;
+
+    /** The version of the server in the last attempt. */
+    VersionVector triedFrom = VersionVector.empty();
 
     private int inARow;
 
@@ -48,7 +52,7 @@ final class Retries {
 
     /** Starts the timers for the present refusal of a space, once. */
     void schedule(Client client, Track track) {
-        SyncReason refusal = track.refusal;
+        SyncReason refusal = track.refusal();
         if (refusal == null || scheduled == number) {
             return;
         }
@@ -68,8 +72,8 @@ final class Retries {
 
     private void after(Client client, Track track, Duration pause, Runnable step) {
         int meant = number;
-        client.after(pause, () -> {
-            if (number == meant && track.refusal != null) {
+        client.after(track, pause, () -> {
+            if (number == meant && track.refusal() != null) {
                 step.run();
                 client.rounds.consider(track);
             }
@@ -78,10 +82,10 @@ final class Retries {
 
     /** Lifts the refusal of a space if another attempt is due. */
     void liftIfDue(Track track) {
-        boolean hasChanged = track.edits.get() != triedEdits || !Objects.equals(track.server, track.uploadFrom);
-        if (track.refusal != null && (isLongPauseOver || (isShortPauseOver && hasChanged))) {
-            retried = track.refusal;
-            track.refusal = null;
+        boolean hasChanged = track.edits.get() != triedEdits || !Objects.equals(track.server, triedFrom);
+        if (track.refusal() != null && (isLongPauseOver || (isShortPauseOver && hasChanged))) {
+            retried = track.refusal();
+            track.liftRefusal();
         }
     }
 }

@@ -18,11 +18,12 @@ import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
-/** One request for a space, from making the upload to storing the answer. The client's queue owns it. */
+/** One request for a space, from making the upload to storing the answer. The queue of its track owns it. */
 final class Round {
 
     final Track track;
     private final Client client;
+    private final Requests requests;
 
     /* If the space is dropped meanwhile, the answer no longer fits. */
     private int drops;
@@ -30,8 +31,11 @@ final class Round {
     private VersionVector lastEventsOfPart = VersionVector.empty();
     private boolean awaitsAnswer;
 
-    /* the futures that were waiting for an upload when the request was made */
-    private List<CompletableFuture<Void>> callers = List.of();
+    /* the number of the last receipt that was waiting when the request was made */
+    private long lastCaller;
+
+    /* the count of the local changes that the server may have if it refuses this part */
+    private long offeredBefore;
 
     private Frame.@Nullable State state;
     private @Nullable SyncReason explanation;
@@ -39,15 +43,26 @@ final class Round {
     /* what the rule of the server has refused, or what the server cannot read */
     private List<Frame.RefusedEvents> named = List.of();
 
-    Round(Client client, Track track) {
+    Round(Client client, Track track, Requests requests) {
+        this.requests = requests;
         this.client = client;
         this.track = track;
         changes = new Download(client, track);
         drops = track.drops.get();
     }
 
-    long uploadBytes() {
-        return part.length;
+    boolean isOpen() {
+        return track.round == this;
+    }
+
+    /** Returns the size of an answer that has come in part; otherwise 0. */
+    long expectedBytes() {
+        return awaitsAnswer && state != null ? state.totalBytes() : 0;
+    }
+
+    /** Returns how much of such an answer has come. */
+    long receivedBytes() {
+        return awaitsAnswer ? changes.size() : 0;
     }
 
     /** Sends a request if there is a reason, and ends otherwise. */
@@ -56,12 +71,12 @@ final class Round {
             client.tracks.adopt(track);
             VersionVector server = track.server;
             track.retries.liftIfDue(track);
-            if (server != null && track.parts.isEmpty() && track.refusal == null) {
+            if (server != null && track.phase() instanceof Phase.Idle) {
                 plan(server);
                 drops = track.drops.get();
             }
             boolean needsVersion = track.server == null && track.hasUnsent() && !track.isDenied;
-            if (track.isOutdated || needsVersion || !track.parts.isEmpty() || !track.covered.isEmpty()) {
+            if (track.isOutdated || needsVersion || track.isUploading() || track.receipts.hasCovered()) {
                 ask();
             } else {
                 client.rounds.ended(this, false);
@@ -73,24 +88,25 @@ final class Round {
     private void plan(VersionVector server) {
         long edits = track.edits.get();
         track.retries.triedEdits = edits;
-        track.covered.addAll(track.waiting);
-        track.waiting.clear();
+        track.retries.triedFrom = server;
+        track.receipts.cover();
+        List<byte[]> parts = new ArrayList<>();
         boolean isAhead = client.spaces.use(track.space, loaded -> {
             long position = loaded.head().position();
             VersionVector version = loaded.replica().version();
             if (track.mayWrite && OwnDefaults.needsNewerServer(client, server, version)) {
                 track.refuse(OwnDefaults.OLD_SERVER);
             } else if (track.mayWrite) {
-                track.retries.triedEdits = UploadParts.plan(client, track, loaded, server);
+                track.retries.triedEdits = UploadParts.plan(client, track, loaded, server, parts);
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(Reasons.READ_ONLY);
             } else if (!OwnDefaults.coversTheRest(server, version)) {
                 return true;
             }
-            if (track.parts.isEmpty() && track.refusal == null) {
-                track.sentEdits = edits;
+            if (parts.isEmpty() && track.refusal() == null) {
+                track.sent(edits);
                 if (!track.heldBack.hasInitialContent()) { // or the next start would not send it
-                    client.tracks.move(track, track.cursor.withSentUpTo(position));
+                    client.cursors.move(track, track.cursor.withSentUpTo(position));
                 }
                 loaded.allSent();
             }
@@ -98,21 +114,18 @@ final class Round {
         });
         if (isAhead) { // a read-only client may not upload lost data, so it starts again
             restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
-        }
-        track.uploadFrom = server;
-        track.uploadEdits =
-                track.retries.triedEdits; // the upload also has the changes that were made during the planning
-        track.doneBytes = 0;
-        track.totalBytes = track.parts.stream().mapToLong(each -> each.length).sum();
-        if (!track.parts.isEmpty() && server.isEmpty()) {
-            client.tracks.save(); // without the generation, a restart might upload into a recreated space
+        } else if (!parts.isEmpty()) {
+            track.upload(parts, server, track.retries.triedEdits); // with the changes made during the planning
+            if (server.isEmpty()) {
+                client.cursors.save(track); // without the generation, a restart might upload into a recreated space
+            }
         }
     }
 
     private void ask() {
         track.isOutdated = false;
-        callers = List.copyOf(track.waiting);
-        part = track.parts.isEmpty() ? part : track.parts.element();
+        lastCaller = track.receipts.lastNumber();
+        part = track.phase() instanceof Phase.Uploading upload ? upload.part() : part;
         SignedVersion signed = track.cursor.signed();
         client.spaces.use(track.space, loaded -> {
             if (part.length > 0) {
@@ -121,7 +134,7 @@ final class Round {
             VersionDiff has =
                     VersionDiff.between(signed.version(), loaded.replica().version());
             Frame.Sync sync = new Frame.Sync(
-                    track.space, track.server == null ? signed : null, !track.covered.isEmpty(), has, part);
+                    track.space, track.server == null ? signed : null, track.receipts.hasCovered(), has, part);
             changes.prepare(loaded.head().generation());
             after(loaded.confirmation(), () -> send(sync));
             return true;
@@ -137,22 +150,28 @@ final class Round {
                 track.refuse(UploadParts.tooLarge(client, part.length));
             } else {
                 track.heldBack.notTaken(work);
-                partDone();
+                track.partDone();
             }
             track.isOutdated = true;
             client.rounds.ended(this, true);
         } else {
             awaitsAnswer = true;
-            changes.announce();
+            offeredBefore = track.offeredEdits;
+            if (track.phase() instanceof Phase.Uploading upload) {
+                track.offeredEdits = upload.edits();
+            }
+            List<Frame> frames = new ArrayList<>();
+            changes.announce(frames);
             if (part.length > 0 && track.heldBack.workIn(part) == null && client.connection.supports(Capability.RULE)) {
                 if (track.refused.bringsBackOnly) {
-                    client.connection.send(new Frame.BringsBack(track.space));
+                    frames.add(new Frame.BringsBack(track.space));
                 }
                 if (!track.refused.isAsMade) {
-                    client.connection.send(new Frame.OfState(track.space));
+                    frames.add(new Frame.OfState(track.space));
                 }
             }
-            client.connection.send(sync);
+            frames.add(sync);
+            requests.send(this, frames, part.length);
         }
     }
 
@@ -187,24 +206,17 @@ final class Round {
     }
 
     void take(Frame.State answer) {
-        if (state != null) {
-            throw Rounds.outOfPlace();
-        }
         state = answer;
+        if (answer.verdict() != Frame.Verdict.WRITABLE) {
+            track.offeredEdits = offeredBefore;
+        }
         take(answer.data());
     }
 
     void take(byte[] data) {
-        Frame.State answer = state;
-        if (!awaitsAnswer || answer == null || data.length > answer.totalBytes() - changes.size()) {
-            throw Rounds.outOfPlace();
-        }
+        Frame.State answer = Objects.requireNonNull(state);
         changes.take(data);
         awaitsAnswer = changes.size() < answer.totalBytes();
-        if (track.parts.isEmpty()) {
-            track.doneBytes = awaitsAnswer ? changes.size() : 0;
-            track.totalBytes = awaitsAnswer ? answer.totalBytes() : 0;
-        }
         if (awaitsAnswer) {
             client.rounds.publish(track);
         } else {
@@ -223,7 +235,7 @@ final class Round {
         client.spaces.use(track.space, loaded -> {
             List<byte[]> messages = changes.messages(ReplicaLog.of(loaded.replica()));
             /* first, so that it is in the commit of the changes */
-            client.tracks.move(track, new Cursor(loaded.head().generation(), signed, Frame.NO_TAG, before.sentUpTo()));
+            client.cursors.move(track, new Cursor(loaded.head().generation(), signed, Frame.NO_TAG, before.sentUpTo()));
             String problem = messages.isEmpty() ? null : OwnDefaults.receive(client, loaded, messages, server);
             if (!loaded.replica().version().covers(server)) {
                 throw new IllegalStateException(
@@ -247,7 +259,7 @@ final class Round {
         boolean hasGoneBack = track.server != null && !server.covers(track.server);
         boolean mayWrite = answer.verdict() != Frame.Verdict.READ_ONLY;
         if (mayWrite != track.mayWrite || hasGoneBack) {
-            track.refusal = null;
+            track.liftRefusal();
             track.dropUpload();
         } else if (work != null) {
             if (!workAnswered(work, answer, server)) {
@@ -264,13 +276,12 @@ final class Round {
                 return;
             }
         } else if (!server.covers(lastEventsOfPart)) { // release 0.3.0 may answer so after a failover
-            track.dropUpload();
             pause(Reasons.NOT_STORED);
         } else if (part.length > 0) {
             partStored(server);
         }
-        if (track.parts.isEmpty()) {
-            track.completeCovered();
+        if (!track.isUploading()) {
+            track.receipts.completeCovered();
         }
         track.wasTooEarly = answer.verdict() == Frame.Verdict.TOO_EARLY;
         track.server = server;
@@ -279,12 +290,12 @@ final class Round {
         track.refusalOfWork = client.shelf.awaitsAccess(track.space) ? refusalOfWork : null;
         track.isDenied = false;
         track.hasSynced = true;
-        if (track.pause == null
+        if (!(track.phase() instanceof Phase.Paused)
                 && (part.length > 0 || !track.hasUnsent())) { // an answer before the upload proves nothing
             track.failures = 0;
         }
         if (server.covers(track.cursor.signed().version())) { // or the next start would not bring back what was lost
-            client.tracks.move(track, track.cursor.withTag(answer.tag()));
+            client.cursors.move(track, track.cursor.withTag(answer.tag()));
         }
         client.rounds.ended(this, true);
     }
@@ -293,33 +304,24 @@ final class Round {
     private boolean workAnswered(Work work, Frame.State answer, VersionVector server) {
         if (!named.isEmpty() && refusalIn(answer).kind() == SyncReason.Kind.RULE) {
             track.refused.isAsMade = true;
-            track.heldBack.lost(work, refusalIn(answer));
+            track.heldBack.lost(track, work, refusalIn(answer));
             client.shelf.discard(List.of(work)); // it is set aside like any other change that a rule refuses
             return track.refused.take(client, track, server, named, refusalIn(answer));
         } else if (client.shelf.of(track.space).contains(work)) {
             track.heldBack.notTaken(work);
         }
-        partDone();
+        track.partDone();
         return true;
     }
 
     private void partStored(VersionVector server) {
         track.retries.retried = null;
-        if (track.parts.size() == 1 && server.equals(track.uploadFrom)) {
+        if (track.phase() instanceof Phase.Uploading upload
+                && upload.rest().isEmpty()
+                && server.equals(upload.from())) {
             track.refuse(Reasons.NOT_TAKEN); // the next upload would be the same
         } else {
-            partDone();
-        }
-    }
-
-    private void partDone() {
-        track.doneBytes += track.parts.remove().length;
-        if (track.parts.isEmpty()) {
-            track.sentEdits = track.uploadEdits;
-            track.sendsState = false;
-            track.sendsAsMade = false;
-            track.doneBytes = 0;
-            track.totalBytes = 0;
+            track.partDone();
         }
     }
 
@@ -328,15 +330,9 @@ final class Round {
         changes.save();
     }
 
-    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     void declined(Frame.Why why) {
-        if (!awaitsAnswer) {
-            throw Rounds.outOfPlace();
-        }
         awaitsAnswer = false;
         attempt(() -> {
-            List<CompletableFuture<Void>> laterCallers = new ArrayList<>(track.waiting);
-            laterCallers.removeAll(callers);
             track.startOver();
             if (why == Frame.Why.LATER) {
                 broken();
@@ -344,7 +340,7 @@ final class Round {
                 HeldBlocks.discard(client, track);
             }
             switch (why) {
-                case NO_ACCESS -> deny(laterCallers);
+                case NO_ACCESS -> deny();
                 case DELETED -> restart(SpaceHost.Cause.DELETED, Reasons.DELETED);
                 case RESTORED -> restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
                 case TOO_MANY -> pause(Objects.requireNonNullElse(explanation, Reasons.TOO_MANY_SPACES));
@@ -355,18 +351,14 @@ final class Round {
     }
 
     /* What has never been at the server is the user's own. It stays, and is sent if access is granted. */
-    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
-    private void deny(List<CompletableFuture<Void>> laterCallers) {
-        if (!track.cursor.signed().version().isEmpty()) {
+    private void deny() {
+        boolean isDropped = !track.cursor.signed().version().isEmpty();
+        if (isDropped) {
             client.tracks.drop(track, SpaceHost.Cause.REVOKED, Reasons.NO_ACCESS);
-            laterCallers.clear();
         }
         /* Access may have been granted between the request and a later call, so that call gets a request of its own. */
-        track.waiting.removeAll(laterCallers);
-        track.fail(Reasons.NO_ACCESS);
-        track.waiting.addAll(laterCallers);
+        track.isOutdated = track.receipts.failWaiting(Reasons.NO_ACCESS, isDropped ? Long.MAX_VALUE : lastCaller);
         track.isDenied = true;
-        track.isOutdated = !laterCallers.isEmpty();
     }
 
     /* Those who only wait for the server's state go on waiting, unless changes were lost. */
@@ -374,22 +366,21 @@ final class Round {
         boolean hasLoss = track.hasUnsent();
         client.tracks.drop(track, cause, reason);
         if (hasLoss) {
-            track.fail(reason);
+            track.receipts.failDropped();
         }
     }
 
     private void pause(SyncReason reason) {
-        track.pause = reason;
-        track.isOutdated = true;
-        client.after(Connection.pause(track.failures++), () -> {
-            track.pause = null;
+        track.pause(reason);
+        client.after(track, Connection.pause(track.failures++), () -> {
+            track.resume();
             client.rounds.consider(track);
         });
     }
 
     /* Nothing leaves the device, and no cursor moves on, before the device has stored it. */
     private void after(CompletableFuture<Void> stored, Runnable step) {
-        var unused = stored.whenComplete((done, failure) -> client.post(() -> attempt(() -> {
+        var unused = stored.whenComplete((done, failure) -> track.post(() -> attempt(() -> {
             if (failure != null) {
                 throw new IllegalStateException("the device has not stored the changes", failure);
             }
@@ -399,7 +390,7 @@ final class Round {
 
     /* One space that fails does not hold up the others. */
     private void attempt(Runnable step) {
-        if (!client.rounds.isOpen(this)) {
+        if (!isOpen()) {
             return;
         } else if (track.drops.get() != drops) {
             client.rounds.ended(this, true);

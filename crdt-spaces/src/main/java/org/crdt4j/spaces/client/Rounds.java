@@ -1,84 +1,65 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
-import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which spaces are asked about, and passes the server's frames to their rounds. The client's queue owns it. */
+/** Decides when a space is asked about. Each method runs in the queue of the track that it gets, unless it says otherwise. */
 final class Rounds {
 
-    /* No further upload begins while this much is on its way. */
-    private static final int UPLOAD_BYTES = 1 << 20;
-
-    /* So many names of the greatest length fit into the smallest message that a server may ask for. */
-    private static final int NAME_BYTES = 640;
-    private static final int STUCK_BEATS = 20;
-
-    /* A large transaction is one message, which gets the time of a slow network. */
-    private static final int LEAST_BYTES_OF_A_BEAT = 64 << 10;
-
     private final Client client;
-    private final Set<Track> due = new LinkedHashSet<>();
-    private final Map<String, Round> open = new HashMap<>();
-
-    /* the spaces of each watch that has no answer yet */
-    private final Deque<List<Track>> unchecked = new ArrayDeque<>();
-    private int beatsWithoutAnswer;
+    private final Turns turns = new Turns();
 
     Rounds(Client client) {
         this.client = client;
     }
 
-    /** Asks about a space soon, if there is a reason. */
+    /** Asks about a space after the present step, if there is a reason. */
     void consider(Track track) {
-        if (client.connection.offline() == null) {
-            due.add(track);
-        }
+        track.isDue = true;
         publish(track);
     }
 
-    void publish(Track track) {
-        Round round = open.get(track.space);
-        boolean needsStore = round != null || track.hasUnsent();
-        SyncReason obstacle = needsStore ? client.obstacle() : client.connection.offline();
-        track.publish(
-                obstacle == null && round != null ? round.delay() : obstacle,
-                round != null,
-                client.shelf.of(track.space));
+    /** Asks about a space soon. */
+    void outdated(Track track) {
+        track.isOutdated = true;
+        consider(track);
     }
 
-    /** Begins as many rounds as the server allows. */
-    void proceed() {
-        while (!due.isEmpty() && open.size() < Frame.WINDOW && uploadBytes() < UPLOAD_BYTES) {
-            Track track = due.iterator().next();
-            due.remove(track);
-            if (!track.isLeft && track.pause == null && !open.containsKey(track.space)) {
-                Round round = new Round(client, track);
-                open.put(track.space, round);
-                round.begin();
+    void publish(Track track) {
+        Round round = track.round;
+        boolean needsStore = round != null || track.hasUnsent();
+        SyncReason obstacle = needsStore ? client.obstacle() : client.connection.offline();
+        track.publish(obstacle == null && round != null ? round.delay() : obstacle, client.shelf.of(track.space));
+    }
+
+    /**
+     * Begins the round of a space if one is due. It follows each step of the space's queue.
+     *
+     * @param needsTurn false if the round may have to wait for the application, and so must not keep other spaces from their turns
+     */
+    void proceed(Track track, boolean needsTurn) {
+        while (track.round == null) {
+            Requests requests = track.requests;
+            if (!track.isDue || requests == null || track.isLeft || track.phase() instanceof Phase.Paused) {
+                turns.release(track);
+                return;
+            } else if (needsTurn && !turns.take(track)) {
+                return;
             }
+            Round round = new Round(client, track, requests);
+            track.isDue = false;
+            track.round = round;
+            round.begin();
         }
     }
 
-    boolean isAsking(Track track) {
-        return open.containsKey(track.space);
-    }
-
-    boolean isOpen(Round round) {
-        return open.get(round.track.space) == round;
+    /** Lets another space have the turn of one that may have to wait for the application. Its round goes on without a turn. */
+    void giveWay(Track track) {
+        turns.release(track);
     }
 
     /**
@@ -88,12 +69,10 @@ final class Rounds {
      */
     void ended(Round round, boolean goesOn) {
         Track track = round.track;
-        open.remove(track.space);
-        if (track.isLeft) {
-            client.connection.send(new Frame.Leave(track.space));
-        } else if (goesOn) {
-            due.add(track);
-        }
+        track.round = null;
+        track.isDue |= goesOn;
+        turns.release(track);
+        unwatchIfLeft(track);
         if (!track.hasUnsent()) {
             track.retries.succeeded();
         }
@@ -102,124 +81,88 @@ final class Rounds {
         publish(track);
     }
 
-    void connected() {
-        List<Track> settled = new ArrayList<>();
-        for (Track track : client.tracks.active()) {
-            track.isUnchecked = !track.hasUnsent()
-                    && track.waiting.isEmpty()
-                    && track.cursor.tag() != Frame.NO_TAG
-                    && !client.shelf.awaitsAccess(track.space)
-                    && client.shelf.inSpace(track.space).isEmpty()
-                    && track.heldBack.reason(client.shelf.of(track.space)) == null;
-            track.isOutdated = !track.isUnchecked;
-            (track.isUnchecked ? settled : due).add(track);
-            publish(track);
-        }
-        int most = Math.max(1, Math.min(Frame.MAX_NAMES, client.connection.maxMessageBytes() / NAME_BYTES));
-        for (List<Track> tracks : Frames.groups(settled, most)) {
-            List<Long> tags = tracks.stream().map(track -> track.cursor.tag()).toList();
-            unchecked.add(tracks);
-            client.connection.send(new Frame.Watch(
-                    tracks.stream().map(track -> track.space).toList(),
-                    Frames.groups(tags, Frame.GROUP).stream()
-                            .map(Frames::digest)
-                            .toList()));
-        }
+    /** Whether a new connection only has to compare the tag of a space. Thread-safe. */
+    boolean isSettled(Track track) {
+        return !track.hasUnsent()
+                && track.receipts.isEmpty()
+                && track.cursor.tag() != Frame.NO_TAG
+                && !client.shelf.awaitsAccess(track.space)
+                && client.shelf.inSpace(track.space).isEmpty()
+                && track.heldBack.reason(client.shelf.of(track.space)) == null;
     }
 
-    /** Makes the server send something, unless an answer is due anyway. */
-    void ping() {
-        if (open.isEmpty() && unchecked.isEmpty()) {
-            unchecked.add(List.of());
-            client.connection.send(new Frame.Watch(List.of(), List.of()));
+    /**
+     * Takes a new connection.
+     *
+     * @param watchedTag the tag about which the server has been asked; {@link Frame#NO_TAG} if there is none
+     */
+    void connected(Track track, Requests requests, long watchedTag) {
+        track.requests = requests;
+        track.isUnchecked = watchedTag != Frame.NO_TAG;
+        /* The space may have changed since the connection's queue has looked at it. */
+        track.isOutdated = !track.isUnchecked || watchedTag != track.cursor.tag() || !isSettled(track);
+        track.isDue = track.isOutdated;
+        if (track.isUnchecked) {
+            unwatchIfLeft(track);
         }
+        publish(track);
     }
 
-    void disconnected() {
-        open.values().forEach(Round::broken);
-        open.clear();
-        due.clear();
-        unchecked.clear();
-        beatsWithoutAnswer = 0;
-        for (Track track : client.tracks.byName.values()) {
-            track.startOver();
-            track.pause = null;
+    /** Takes the answer about the tag of a space. */
+    void checked(Track track, boolean hasNews) {
+        track.isUnchecked = false;
+        if (hasNews) {
+            outdated(track);
+        } else {
             publish(track);
         }
     }
 
-    /** Counts a beat, and returns whether requests have had no answer for minutes. */
-    boolean isStuck() {
-        beatsWithoutAnswer = open.isEmpty() && unchecked.isEmpty() ? 0 : beatsWithoutAnswer + 1;
-        return beatsWithoutAnswer > STUCK_BEATS + uploadBytes() / LEAST_BYTES_OF_A_BEAT;
+    /**
+     * Takes the end of a connection.
+     *
+     * @param failure why the waiting futures fail; null if they go on waiting
+     */
+    void disconnected(Track track, @Nullable SyncReason failure) {
+        Round round = track.round;
+        track.round = null;
+        track.requests = null;
+        track.isOutdated = true;
+        turns.release(track);
+        track.startOver();
+        track.resume();
+        if (failure != null) {
+            track.receipts.failWaiting(failure);
+        }
+        try {
+            if (round != null) {
+                round.broken();
+            }
+        } finally {
+            publish(track);
+        }
     }
 
-    private long uploadBytes() {
-        return open.values().stream().mapToLong(Round::uploadBytes).sum();
-    }
-
-    void handle(Frame frame) {
-        if (frame instanceof Frame.Changed changed) {
-            outdated(client.tracks.byName.get(changed.space()));
+    /** Lets a receipt wait for the server, now that the device has stored its changes. */
+    void await(Track track, Receipts.Receipt receipt) {
+        if (!track.receipts.await(receipt)) {
+            publish(track);
             return;
         }
-        beatsWithoutAnswer = 0;
-        if (frame instanceof Frame.Tags tags && !unchecked.isEmpty()) {
-            compare(unchecked.remove(), tags);
-        } else if (frame instanceof Frame.Reason explained) {
-            Round round = open.get(explained.space());
-            if (round != null) {
-                round.explained(explained.reason());
-            }
-        } else if (frame instanceof Frame.Refused refused) {
-            roundOf(refused.space()).refused(refused);
-        } else if (frame instanceof Frame.State state) {
-            roundOf(state.space()).take(state);
-        } else if (frame instanceof Frame.More more) {
-            roundOf(more.space()).take(more.data());
-        } else if (frame instanceof Frame.Declined declined) {
-            roundOf(declined.space()).declined(declined.why());
-        } else {
-            throw outOfPlace();
+        client.connection.retryAfterConflict();
+        if (!track.mayWrite && track.hasUnsent()) {
+            track.server = null; // the next request asks whether the user may write by now
         }
-    }
-
-    static CorruptDataException outOfPlace() {
-        return new CorruptDataException("a frame of the server is out of place");
-    }
-
-    private Round roundOf(String space) {
-        Round round = open.get(space);
-        if (round == null) {
-            throw outOfPlace();
+        track.liftRefusal(); // its cause may be gone
+        if (!receipt.hasEvents()) {
+            track.heldBack.tryAgain();
         }
-        return round;
-    }
-
-    /** Asks about a space soon. */
-    void outdated(@Nullable Track track) {
-        if (track != null) {
-            track.isOutdated = true;
-            consider(track);
-        }
-    }
-
-    private void compare(List<Track> tracks, Frame.Tags answer) {
-        for (int index = 0; index < tracks.size(); index++) {
-            Track track = tracks.get(index);
-            List<Long> tags = answer.groups().get(index / Frame.GROUP);
-            track.isUnchecked = false;
-            if (tags != null && tags.get(index % Frame.GROUP) != track.cursor.tag()) {
-                outdated(track);
-            } else {
-                publish(track);
-            }
-        }
+        outdated(track);
     }
 
     ReplicaObjects reset(Track track) {
         ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, Reasons.RESET);
-        track.fail(track.dropReason);
+        track.receipts.failDropped();
         consider(track);
         return copy;
     }
@@ -228,11 +171,15 @@ final class Rounds {
         /* First, so that a use in the meantime counts. Work that awaits access can be sent only if its space is synchronised. */
         track.isLeft = !client.shelf.awaitsAccess(track.space);
         ReplicaObjects copy = client.tracks.delete(track);
-        track.fail(track.dropReason);
-        if (track.isLeft && !open.containsKey(track.space) && client.connection.offline() == null) {
-            client.connection.send(new Frame.Leave(track.space));
-        }
+        track.receipts.failDropped();
+        unwatchIfLeft(track);
         consider(track);
         return copy;
+    }
+
+    private static void unwatchIfLeft(Track track) {
+        if (track.isLeft && track.round == null && track.requests != null) {
+            track.requests.leave(track.space);
+        }
     }
 }

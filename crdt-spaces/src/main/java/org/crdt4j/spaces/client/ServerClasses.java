@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the classes of a client with those of its server's store. The client does this itself, so a server neither receives nor keeps a
- * description that it cannot trust. The client's queue owns it.
+ * description that it cannot trust. The connection's queue owns it.
  */
 final class ServerClasses {
 

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The work that was set aside on a device. It is kept in marks of the reserved space, so the deletion of its own space does not reach it. The
- * client's queue makes all changes; any thread may read.
+ * queue of a space changes the work of that space, and any thread may read. The monitor keeps an older reading of the store from replacing a
+ * newer one. It may be taken under the lock of a replica, and no replica is locked under it.
  */
 final class Shelf {
 
@@ -55,7 +56,7 @@ final class Shelf {
     }
 
     /** Reads the descriptions, and shows them in the reports. */
-    void load() {
+    synchronized void load() {
         show(stored());
     }
 
@@ -66,15 +67,23 @@ final class Shelf {
         announce();
         for (String space : changed) {
             Track track = client.tracks.byName.get(space);
-            if (track != null && awaitsAccess(space) && track.server != null && track.refusalOfWork == null) {
-                client.rounds.outdated(track); // work returns to its space with an answer
+            if (track != null && track.queue.isCurrent()) {
+                showIn(track);
             } else if (track != null) {
-                client.rounds.publish(track);
+                track.post(() -> showIn(track));
             }
         }
     }
 
-    void read() {
+    private void showIn(Track track) {
+        if (awaitsAccess(track.space) && track.server != null && track.refusalOfWork == null) {
+            client.rounds.outdated(track); // work returns to its space with an answer
+        } else {
+            client.rounds.publish(track);
+        }
+    }
+
+    synchronized void read() {
         bySpace = stored().stream().collect(Collectors.groupingBy(Work::space));
     }
 
@@ -122,7 +131,7 @@ final class Shelf {
     }
 
     /** Reads what another program has held back or discarded in a space. Returns whether there is any such change. */
-    boolean followOthers(String space) {
+    synchronized boolean followOthers(String space) {
         List<Work> all = stored();
         boolean differs = !new HashSet<>(inSpace(space, all)).equals(new HashSet<>(inSpace(space)));
         if (differs) {
@@ -289,7 +298,7 @@ final class Shelf {
     }
 
     /** Shows a stored edit in the reports. It reads nothing, so a store that fails now cannot hide the work. */
-    void show(Edit edit) {
+    synchronized void show(Edit edit) {
         List<Work> all = new ArrayList<>();
         bySpace.values().forEach(all::addAll);
         all.removeIf(work -> edit.marks.containsKey(work.mark()));
@@ -320,10 +329,9 @@ final class Shelf {
     }
 
     /* Only the server can tell whether it has taken an attempt, so work that is held back leaves its space with the next upload. */
-    private void discardForApplication(String mark) {
-        List<Work> all = stored();
-        show(all);
-        for (Work work : all) {
+    private void discardForApplication(String space, String mark) {
+        load();
+        for (Work work : of(space)) {
             if (work.mark().equals(mark) && work.isHeldBack()) {
                 describe(work.in(Work.Place.DISCARDED));
                 client.edited(work.space());
@@ -434,8 +442,8 @@ final class Shelf {
 
         @Override
         public void discard() {
-            shelf.client.call("discard", () -> {
-                shelf.discardForApplication(work.mark());
+            shelf.client.call(work.space(), "discard", () -> {
+                shelf.discardForApplication(work.space(), work.mark());
                 return true;
             });
         }

@@ -2,18 +2,12 @@
 package org.crdt4j.spaces.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.sync.SyncStatus;
@@ -22,19 +16,29 @@ import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
 import org.jspecify.annotations.Nullable;
 
-/** What a client knows of one space. The client's queue owns it, except for what is volatile or says otherwise. */
+/** What a client knows of one space. Its own queue owns it, except for what is volatile or says otherwise. */
 final class Track {
 
-    /** Stands for the count of local changes if a future waits for the news of the server too. */
+    /** Stands for a count of local changes where there is none. */
     static final long NO_EDIT = -1;
 
+    /**
+     * Why a space was dropped from the device.
+     *
+     * @param mayBeSentUpTo the count of the local changes that are at the server or may get there all the same
+     */
+    record Drop(SyncReason reason, long mayBeSentUpTo) {
+        static final Drop NONE = new Drop(Reasons.RESET, NO_EDIT);
+    }
+
+    final Client client;
     final String space;
+    final Receipts receipts = new Receipts(this);
     final RefusedChanges refused = new RefusedChanges();
     final HeldBack heldBack = new HeldBack();
     final Observed<SyncReport> report;
     final Retries retries = new Retries();
-    private final Overview overview;
-    private final Executor callbacks;
+    final TrackQueue queue;
 
     /* An edit changes the status on the thread of the application. The lock keeps the queue from overwriting that with an older status. */
     private final RankedLock statusLock = new RankedLock(Rank.STATUS);
@@ -44,18 +48,21 @@ final class Track {
     /** How often it was dropped from the device, and why the last time. */
     final AtomicInteger drops = new AtomicInteger();
 
-    SyncReason dropReason = Reasons.RESET;
+    Drop lastDrop = Drop.NONE;
 
     /** Whether the application has left it, and not used it since. */
     volatile boolean isLeft;
 
-    /** Whether a step for the latest edit is waiting in the client's queue. */
-    final AtomicBoolean isEditPosted = new AtomicBoolean();
+    /** Whether a step for the latest edit is waiting in the queue. */
+    private final AtomicBoolean isEditPosted = new AtomicBoolean();
 
     /** Counts the local changes. The server has all while the two are equal. */
     final AtomicLong edits = new AtomicLong();
 
     volatile long sentEdits;
+
+    /** The count of the local changes in the last upload of which the server may have stored a part. */
+    volatile long offeredEdits;
 
     /**
      * The count of the local changes when the space was dropped, until the dropped copy is closed; otherwise {@link #NO_EDIT}. Later changes of
@@ -63,8 +70,15 @@ final class Track {
      */
     long editsSetAside = NO_EDIT;
 
-    /** The count of the changes that are in the present upload. */
-    long uploadEdits;
+    /** The requests of the present connection, as far as the queue has heard of it; null if there is none. */
+    @Nullable
+    Requests requests;
+
+    /** The round that is open, and whether there may be a reason for another one. */
+    @Nullable
+    Round round;
+
+    boolean isDue;
 
     /** The version in the last answer on this connection; null if the next request has to show the signed version. */
     @Nullable
@@ -82,13 +96,6 @@ final class Track {
 
     boolean isUnchecked;
 
-    /** Why the changes are not sent, and why nothing is asked for a while; null if there is no such reason. */
-    @Nullable
-    SyncReason refusal;
-
-    @Nullable
-    SyncReason pause;
-
     /** Why the work that awaits access has not returned to the space with the last answer; null if there is no such work or answer. */
     @Nullable
     SyncReason refusalOfWork;
@@ -96,36 +103,40 @@ final class Track {
     int failures;
     boolean wasTooEarly;
 
-    /** Whether the changes were refused as they were made. The present state may pass, since it lacks the values that were removed. */
-    boolean sendsState;
+    UploadForm form = UploadForm.USUAL;
+    private Phase phase = Phase.IDLE;
 
-    /** Whether the server could not read joined changes. It can name the unreadable ones if it gets them as they were made. */
-    boolean sendsAsMade;
-
-    /** What is left of an upload, the version from which it was made, and the progress of that or of a download. */
-    final Deque<byte[]> parts = new ArrayDeque<>(0);
-
-    VersionVector uploadFrom = VersionVector.empty();
-    long doneBytes;
-    long totalBytes;
-
-    /** The futures of the application: those whose changes are in the present upload, and those that came later. */
-    final List<CompletableFuture<Void>> covered = new ArrayList<>(0);
-
-    final List<CompletableFuture<Void>> waiting = new ArrayList<>(0);
-
-    /* Futures complete after the status has changed, so that those who wait see it. */
-    private final List<Runnable> outcomes = new ArrayList<>(0);
-
-    /** Creates the track of a space about which nothing is known yet. {@code offline} is null if there is a connection. */
-    Track(String space, Executor callbacks, Overview overview, @Nullable SyncReason offline, List<Work> setAside) {
+    /** Creates the track of a space about which nothing is known yet. */
+    Track(Client client, String space) {
+        this.client = client;
         this.space = space;
-        this.callbacks = callbacks;
-        this.overview = overview;
+        queue = new TrackQueue(this);
+        SyncReason offline = client.connection.offline();
+        List<Work> setAside = client.shelf.of(space);
         boolean isUnsent = setAside.stream().anyMatch(work -> work.awaitsAccess() || work.isHeldBack());
         State state = offline != null ? State.OFFLINE : isUnsent ? State.SENDING : State.RECEIVING;
-        report = new Observed<>(report(state, isUnsent, 0, 0, offline, false, setAside.size()), callbacks);
-        overview.update(space, report.get());
+        report = new Observed<>(report(state, isUnsent, 0, 0, offline, false, setAside.size()), client.callbacks);
+        client.overview.update(space, report.get());
+    }
+
+    /** Runs a step in the queue, unless the client is closed by then. Thread-safe. */
+    void post(Runnable step) {
+        queue.post(step, () -> {});
+    }
+
+    /** Lets a receipt wait for the server, once the device has stored its changes. Thread-safe. */
+    void await(Receipts.Receipt receipt) {
+        queue.post(() -> client.rounds.await(this, receipt), () -> receipts.failNow(receipt, Reasons.CLOSED, true));
+    }
+
+    /** Asks about the space soon, if there is a reason. Thread-safe. */
+    void considerSoon() {
+        if (isEditPosted.compareAndSet(false, true)) {
+            post(() -> {
+                isEditPosted.set(false);
+                client.rounds.consider(this);
+            });
+        }
     }
 
     static SyncReport report(
@@ -147,14 +158,15 @@ final class Track {
 
     /** Returns whether it was last dropped in order to get it again from a server that has deleted it or was restored. */
     boolean wasRestarted() {
-        return dropReason.kind() == SyncReason.Kind.DELETED || dropReason.kind() == SyncReason.Kind.RESTORED;
+        SyncReason.Kind kind = lastDrop.reason.kind();
+        return kind == SyncReason.Kind.DELETED || kind == SyncReason.Kind.RESTORED;
     }
 
-    /** Records a local change. Thread-safe. */
-    void edited() {
+    /** Records a local change, and returns their count. Thread-safe. */
+    long edited() {
         statusLock.lock();
         try {
-            edits.incrementAndGet();
+            long count = edits.incrementAndGet();
             SyncReport last = report.get();
             SyncStatus before = last.status();
             if (!before.hasUnsent()) {
@@ -163,6 +175,7 @@ final class Track {
                         new SyncStatus(state, true, before.doneBytes(), before.totalBytes(), before.reason());
                 set(new SyncReport(after, last.reason(), last.hasSynced(), last.setAside()));
             }
+            return count;
         } finally {
             statusLock.unlock();
         }
@@ -174,13 +187,16 @@ final class Track {
      * @param offline why the server cannot be asked or cannot answer; null if it can
      * @param setAside its work that is set aside
      */
-    void publish(@Nullable SyncReason offline, boolean isAsking, List<Work> setAside) {
+    void publish(@Nullable SyncReason offline, List<Work> setAside) {
+        List<Runnable> outcomes = receipts.takeOutcomes();
         statusLock.lock();
         try {
             boolean awaitsAccess = setAside.stream().anyMatch(Work::awaitsAccess);
             SyncReason whyHeldBack = heldBack.reason(setAside);
             boolean hasLateEdits = editsSetAside != NO_EDIT && editsSetAside != edits.get();
-            boolean isUnsent = hasUnsent() || !parts.isEmpty() || awaitsAccess || hasLateEdits || whyHeldBack != null;
+            boolean isUnsent = hasUnsent() || isUploading() || awaitsAccess || hasLateEdits || whyHeldBack != null;
+            SyncReason refusal = refusal();
+            SyncReason pause = phase instanceof Phase.Paused paused ? paused.reason() : null;
             SyncReason refused = refusal == null && isUnsent ? retries.retried : refusal;
             refused = refused == null && awaitsAccess ? refusalOfWork : refused;
             refused = refused == null ? whyHeldBack : refused;
@@ -196,79 +212,109 @@ final class Track {
                 state = State.REFUSED;
                 reason = refused;
             } else {
-                boolean isReceiving = isAsking || isOutdated || isUnchecked;
+                boolean isReceiving = round != null || isOutdated || isUnchecked;
                 state = isUnsent ? State.SENDING : isReceiving ? State.RECEIVING : State.STORED;
                 reason = null;
             }
-            set(report(state, isUnsent, doneBytes, totalBytes, reason, hasSynced, setAside.size()));
-            outcomes.forEach(callbacks::execute);
-            outcomes.clear();
+            set(report(state, isUnsent, doneBytes(), totalBytes(), reason, hasSynced, setAside.size()));
         } finally {
             statusLock.unlock();
         }
+        outcomes.forEach(client.callbacks::execute);
+    }
+
+    /** Returns the progress of the upload, or else of a download. */
+    long doneBytes() {
+        return phase instanceof Phase.Uploading upload ? upload.doneBytes() : round == null ? 0 : round.receivedBytes();
+    }
+
+    private long totalBytes() {
+        return phase instanceof Phase.Uploading upload
+                ? upload.totalBytes()
+                : round == null ? 0 : round.expectedBytes();
     }
 
     @GuardedBy("statusLock")
     private void set(SyncReport next) {
         boolean hasNothingToSend = !next.status().hasUnsent() && next.setAside() == 0;
-        overview.update(space, isLeft || (next.state() == State.DENIED && hasNothingToSend) ? null : next);
+        client.overview.update(space, isLeft || (next.state() == State.DENIED && hasNothingToSend) ? null : next);
         report.set(next);
     }
 
-    /** Lets a future complete with the upload that has some local changes, if that has begun. Returns false if it has not. */
-    boolean joinUpload(long neededEdits, CompletableFuture<Void> future) {
-        if (neededEdits == NO_EDIT) {
-            return false;
-        } else if (sentEdits >= neededEdits) {
-            outcomes.add(() -> future.complete(null));
-            return true;
+    Phase phase() {
+        return phase;
+    }
+
+    boolean isUploading() {
+        return phase instanceof Phase.Uploading;
+    }
+
+    /** Returns why the changes are not sent, or null. */
+    @Nullable
+    SyncReason refusal() {
+        return phase instanceof Phase.Refused now ? now.reason() : null;
+    }
+
+    /** Begins an upload of one or more parts, which lead from a version of the server to some count of the local changes. */
+    void upload(List<byte[]> parts, VersionVector from, long count) {
+        phase = Phase.Uploading.of(parts, from, count);
+        receipts.cover(count);
+    }
+
+    /** Records that the present part needs no further request. */
+    void partDone() {
+        if (phase instanceof Phase.Uploading upload) {
+            phase = upload.next();
+            if (!isUploading()) {
+                sent(upload.edits());
+                form = UploadForm.USUAL;
+            }
         }
-        return !parts.isEmpty() && uploadEdits >= neededEdits && covered.add(future);
+    }
+
+    /** Records that the server has some count of the local changes, apart from those that are held back. */
+    void sent(long count) {
+        heldBack.leftOut(client, this);
+        sentEdits = count;
     }
 
     /** Gives up the present upload. The next one is made from the server's version. */
     void dropUpload() {
-        parts.clear();
-        doneBytes = 0;
-        totalBytes = 0;
-        waiting.addAll(covered);
-        covered.clear();
+        phase = isUploading() ? Phase.IDLE : phase;
+        receipts.uncover();
+    }
+
+    /** Stops sending the changes, which stay in the space. */
+    void refuse(SyncReason reason) {
+        phase = new Phase.Refused(reason);
+        retries.refused();
+        receipts.failWaiting(reason);
+    }
+
+    void liftRefusal() {
+        phase = phase instanceof Phase.Refused ? Phase.IDLE : phase;
+    }
+
+    /** Gives up the present upload, and asks nothing until it is {@linkplain #resume resumed}. */
+    void pause(SyncReason reason) {
+        dropUpload();
+        phase = new Phase.Paused(reason);
+        isOutdated = true;
+    }
+
+    void resume() {
+        phase = phase instanceof Phase.Paused ? Phase.IDLE : phase;
     }
 
     /** Forgets what the server has said on this connection. */
     void startOver() {
         dropUpload();
+        liftRefusal();
         server = null;
-        refusal = null;
         refusalOfWork = null;
         retries.retried = null;
         wasTooEarly = false;
-        sendsState = false;
-        sendsAsMade = false;
+        form = UploadForm.USUAL;
         heldBack.tryAgain();
-    }
-
-    void refuse(SyncReason reason) {
-        dropUpload();
-        refusal = reason;
-        retries.refused();
-        fail(reason);
-    }
-
-    void completeCovered() {
-        covered.forEach(future -> outcomes.add(() -> future.complete(null)));
-        covered.clear();
-    }
-
-    void fail(SyncReason reason) {
-        waiting.addAll(covered);
-        covered.clear();
-        waiting.forEach(future -> outcomes.add(() -> future.completeExceptionally(new SyncException(space, reason))));
-        waiting.clear();
-    }
-
-    /** Fails a future that it does not keep. Thread-safe. */
-    void fail(CompletableFuture<Void> future, SyncReason reason) {
-        callbacks.execute(() -> future.completeExceptionally(new SyncException(space, reason)));
     }
 }

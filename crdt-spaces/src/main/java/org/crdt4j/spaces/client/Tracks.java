@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.time.Duration;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -15,20 +12,16 @@ import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.loaded.LastChanges;
 import org.crdt4j.spaces.loaded.LoadedSpace;
-import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
 
-/** The spaces that a client synchronises, and their cursors in its store. The client's queue owns it, except for the map. */
+/** The spaces that a client synchronises, and their cursors in its store. A method that gets a track runs in its queue, unless it is thread-safe. */
 final class Tracks {
 
     private static final int PAGE = 500;
-    private static final Duration SAVE_DELAY = Duration.ofSeconds(1);
 
     final Map<String, Track> byName = new ConcurrentHashMap<>();
     private final Client client;
-    private final Set<Track> unsaved = new LinkedHashSet<>();
-    private boolean isSaveDue;
 
     Tracks(Client client) {
         this.client = client;
@@ -49,44 +42,23 @@ final class Tracks {
                 if (!track.cursor.hasSent(head)) {
                     track.edited();
                 }
+                client.rounds.publish(track); // before its queue can get a step
                 byName.put(track.space, track);
-                client.rounds.publish(track);
             }
             page = store.marksNamed(Cursor.MARK, page.get(page.size() - 1).space(), PAGE);
         }
     }
 
-    List<Track> active() {
+    /** Returns the tracks in the order of their names. Thread-safe. */
+    List<Track> all() {
         return byName.values().stream()
-                .filter(track -> !track.isLeft)
                 .sorted(Comparator.comparing(track -> track.space))
                 .toList();
     }
 
-    /** Sets a cursor. It is stored with the next change of its space, or else a moment later. */
-    void move(Track track, Cursor cursor) {
-        if (cursor.equals(track.cursor)) {
-            return;
-        }
-        track.cursor = cursor;
-        unsaved.add(track);
-        if (!isSaveDue) {
-            isSaveDue = true;
-            client.after(SAVE_DELAY, () -> {
-                isSaveDue = false;
-                save();
-            });
-        }
-    }
-
-    void save() {
-        List<Store.Append> marks = unsaved.stream()
-                .filter(track -> track.cursor.generation() != Cursor.ANY)
-                .map(track ->
-                        new Store.Append(track.space, track.cursor.generation(), List.of(), track.cursor.toMarks()))
-                .toList();
-        Frames.groups(marks, PAGE).forEach(client.spaces::save);
-        unsaved.clear();
+    /** Like {@link #all}, without the spaces that the application has left. */
+    List<Track> active() {
+        return all().stream().filter(track -> !track.isLeft).toList();
     }
 
     /** Whether a version has events of this device that no server has confirmed. */
@@ -148,14 +120,19 @@ final class Tracks {
                 version -> cause == SpaceHost.Cause.RESTORED || hasUnconfirmed(track, version),
                 keeper);
         track.sentEdits = edits;
-        restart(track, Cursor.NONE, reason);
+        long mayBeSentUpTo = switch (cause) {
+            case REVOKED -> Long.MAX_VALUE; // the work is sent when the access returns
+            case ASKED -> track.offeredEdits;
+            case DELETED, RESTORED -> Track.NO_EDIT; // the server no longer has what it may have got
+        };
+        restart(track, Cursor.NONE, new Track.Drop(reason, mayBeSentUpTo));
         return copy;
     }
 
-    private static void restart(Track track, Cursor cursor, SyncReason reason) {
+    private static void restart(Track track, Cursor cursor, Track.Drop drop) {
         track.cursor = cursor;
         track.hasSynced = cursor.hasAnswer();
-        track.dropReason = reason;
+        track.lastDrop = drop;
         track.heldBack.dropped();
         track.startOver();
         track.isOutdated = true;
@@ -172,9 +149,9 @@ final class Tracks {
         SyncReason reason = isRevoked ? Reasons.NO_ACCESS : Reasons.DROPPED_BY_ANOTHER;
         client.shelf.load();
         track.drops.incrementAndGet();
-        restart(track, cursor, reason);
+        restart(track, cursor, new Track.Drop(reason, Long.MAX_VALUE)); // the other program may have sent anything
         if (track.hasUnsent()) {
-            track.fail(reason);
+            track.receipts.failDropped();
         }
         client.rounds.consider(track);
         return true;
@@ -187,20 +164,20 @@ final class Tracks {
     }
 
     /** Takes the head of a space that is not loaded, and sends what another program may have left unsent. */
-    void compare(String space, Store.Head head) {
-        Track known = byName.get(space);
-        if (known != null && known.cursor.hasSent(head)) {
+    void compare(Track track, Store.Head head) {
+        if (track.cursor.hasSent(head)) {
             return;
         }
-        catchUp(client.track(space), head.generation());
-        if (!stored(space, head.generation()).hasSent(head)) {
-            client.edited(space);
+        client.use(track.space);
+        catchUp(track, head.generation());
+        if (!stored(track.space, head.generation()).hasSent(head)) {
+            client.edited(track.space);
         }
     }
 
     /** Takes over what another program has done to a space of which the store has some generation. */
     void catchUp(Track track, int generation) {
-        if (!follow(track, generation) && !client.rounds.isAsking(track)) {
+        if (!follow(track, generation) && track.round == null) {
             adopt(track);
             client.rounds.publish(track);
         }

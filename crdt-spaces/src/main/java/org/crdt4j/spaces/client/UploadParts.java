@@ -15,7 +15,7 @@ import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.sync.SyncReason;
 
-/** Makes the upload of one space. Only the client's queue calls it. */
+/** Makes the upload of one space. Only the queue of its track calls it. */
 final class UploadParts {
 
     private static final int PART_BYTES = 256 << 10;
@@ -40,12 +40,12 @@ final class UploadParts {
                         + client.connection.maxMessageBytes());
     }
 
-    /** Gives a track the parts that a server with some version lacks, or else a refusal. Returns the count of the local changes then. */
-    static long plan(Client client, Track track, LoadedSpace loaded, VersionVector server) {
+    /** Adds the parts that a server with some version lacks, or else refuses the track. Returns the count of the local changes then. */
+    static long plan(Client client, Track track, LoadedSpace loaded, VersionVector server, List<byte[]> parts) {
         OptionalLong edits = OptionalLong.empty();
         while (!edits.isPresent()) {
             edits = ReplicaLog.of(loaded.replica())
-                    .atomically(() -> tryToPlan(client, track, loaded, server)
+                    .atomically(() -> tryToPlan(client, track, loaded, server, parts)
                             ? OptionalLong.of(track.edits.get())
                             : OptionalLong.empty());
         }
@@ -53,7 +53,8 @@ final class UploadParts {
     }
 
     /* Returns false if it has held changes back. The log shows that only once the lock of the replica is free. */
-    private static boolean tryToPlan(Client client, Track track, LoadedSpace loaded, VersionVector server) {
+    private static boolean tryToPlan(
+            Client client, Track track, LoadedSpace loaded, VersionVector server, List<byte[]> parts) {
         Obstacles obstacles = new Obstacles(client, track, loaded, server);
         VersionVector beyondWaiting = track.heldBack.beyondWaiting(server, obstacles.unsent);
         List<Work> inTheWay = obstacles.inTheWay();
@@ -78,8 +79,8 @@ final class UploadParts {
         List<Work> leftOut = new ArrayList<>(obstacles.held);
         leftOut.removeAll(inseparable(client, track, loaded, obstacles, Obstacles.beyond(beyondWaiting, leftOut)));
         List<byte[]> work = track.heldBack.dueParts(client, track, loaded, beyondWaiting, leftOut);
-        addChanges(client, track, loaded, Obstacles.beyond(beyondWaiting, leftOut));
-        track.parts.addAll(work);
+        addChanges(client, track, loaded, Obstacles.beyond(beyondWaiting, leftOut), parts);
+        parts.addAll(work);
         return true;
     }
 
@@ -94,7 +95,7 @@ final class UploadParts {
                 .filter(work -> !Collections.disjoint(work.objects(), changed))
                 .toList();
         boolean isState = !touched.isEmpty()
-                && (track.sendsState
+                && (track.form == UploadForm.STATE
                         || ReplicaLog.of(loaded.replica())
                                 .uploadAsMade(
                                         from,
@@ -111,18 +112,20 @@ final class UploadParts {
                 - FRAME_BYTES_OF_A_WRITER * loaded.replica().version().size();
     }
 
-    private static void addChanges(Client client, Track track, LoadedSpace loaded, VersionVector from) {
+    private static void addChanges(
+            Client client, Track track, LoadedSpace loaded, VersionVector from, List<byte[]> parts) {
         int wholeBytes = wholeBytes(client, loaded);
         int partBytes = Math.min(PART_BYTES, client.connection.maxMessageBytes() / 4);
         ReplicaLog log = ReplicaLog.of(loaded.replica());
         Supplier<List<byte[]>> stored = () -> client.spaces.storedMessages(track.space);
-        if ((client.connection.supports(Capability.RULE) || track.sendsAsMade) && !track.sendsState) {
-            track.parts.addAll(log.uploadAsMade(from, partBytes, wholeBytes, stored));
+        if ((client.connection.supports(Capability.RULE) || track.form == UploadForm.AS_MADE)
+                && track.form != UploadForm.STATE) {
+            parts.addAll(log.uploadAsMade(from, partBytes, wholeBytes, stored));
         }
-        track.refused.planned(track, from, loaded.replica().version(), !track.parts.isEmpty());
-        if (track.parts.isEmpty()) {
-            track.parts.addAll(
-                    track.sendsState
+        track.refused.planned(track, from, loaded.replica().version(), !parts.isEmpty());
+        if (parts.isEmpty()) {
+            parts.addAll(
+                    track.form == UploadForm.STATE
                             ? log.uploadOfState(from, partBytes, wholeBytes)
                             : log.upload(from, partBytes, wholeBytes, stored));
         }

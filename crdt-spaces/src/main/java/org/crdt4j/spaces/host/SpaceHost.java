@@ -119,6 +119,12 @@ public final class SpaceHost implements Archive.Host {
         return spaces.cache.peek(space) != null;
     }
 
+    /** Whether a thread is using a space now. That may be code of the application, which can keep its lock for any time. */
+    public boolean isInUse(String space) {
+        LoadedSpace loaded = spaces.cache.peek(space);
+        return loaded != null && loaded.isUsed();
+    }
+
     /** Ends an {@link #acquire}. The space is unloaded within a second, unless it is used otherwise. */
     public void release(LoadedSpace loaded) {
         spaces.cache.releaseIdle(loaded);

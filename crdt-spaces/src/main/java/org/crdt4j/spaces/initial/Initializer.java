@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.InitialContent;
 import org.crdt4j.replica.InitialContent.Event;
 import org.crdt4j.replica.Transaction;
@@ -57,6 +59,8 @@ public record Initializer(Settings settings, LoadedSpaces spaces) {
             for (Event event : events) {
                 if (initial.add(event)) {
                     log.add(event.message());
+                    long last = loaded.replica().version().get(event.identity());
+                    loaded.made(CausalContext.of(VersionVector.of(event.identity(), last)));
                 }
             }
         });

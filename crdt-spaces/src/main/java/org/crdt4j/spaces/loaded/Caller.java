@@ -107,7 +107,8 @@ public final class Caller {
         if (mine.used.size() == 1) {
             return confirmation.apply(mine.used.iterator().next());
         }
-        List<CompletableFuture<Void>> parts = mine.used.stream().map(confirmation).toList();
+        List<CompletableFuture<Void>> parts =
+                mine.used.stream().map(confirmation).toList();
         CompletableFuture<Void> all = CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new));
         parts.forEach(part -> Waiters.passCancellation(all, part));
         return all;

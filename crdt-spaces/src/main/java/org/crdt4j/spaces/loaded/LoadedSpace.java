@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
@@ -134,6 +135,9 @@ public final class LoadedSpace extends Cached {
     /* whether the changes of the server that wait for their commit have declared more traces as forgotten */
     private volatile boolean hasForgottenMore;
 
+    /* Whether a read of the log is being applied. The lock of the replica guards it. */
+    private boolean isReading;
+
     private volatile boolean isSucceeded;
     private volatile boolean hasLostConfirmedChanges;
     private volatile @Nullable Dropping dropping;
@@ -207,6 +211,9 @@ public final class LoadedSpace extends Cached {
             }
         }
         expire();
+        if (settings.isClient()) { // only now, since the events of loading are not those of the application
+            unconfirmed.onMade(event -> made(CausalContext.ofInterval(event.origin(), event.first(), event.last())));
+        }
     }
 
     /** Applies the first read when the cache has room for the estimate from its size. {@code admit} waits for that. */
@@ -378,6 +385,13 @@ public final class LoadedSpace extends Cached {
         unconfirmed.setAuthor(author);
     }
 
+    /** Reports events that the calling thread has made for the application. It must hold the lock of the replica. */
+    public void made(CausalContext events) {
+        if (!isReading) {
+            wiring.made(name, replica, events);
+        }
+    }
+
     private void edited(long messageBytes) {
         grow(messageBytes);
         wiring.edited(name);
@@ -466,7 +480,7 @@ public final class LoadedSpace extends Cached {
         boolean wasBehind = isBehind;
         Optional<LogRead.Refused> refused = ReplicaLog.of(replica).atomically(() -> {
             VersionVector before = settings.isClient() ? replica.version() : null;
-            LogRead.Refused first = read.applyTo(replica);
+            LogRead.Refused first = applyToReplica(read);
             if (before != null) {
                 wiring.read(name, before, replica.version());
             }
@@ -485,6 +499,15 @@ public final class LoadedSpace extends Cached {
         replica.trim();
         snapshotIfDue();
         return refused.isEmpty();
+    }
+
+    private LogRead.@Nullable Refused applyToReplica(LogRead read) {
+        isReading = true;
+        try {
+            return read.applyTo(replica);
+        } finally {
+            isReading = false;
+        }
     }
 
     /** Whether the writer has to ask for the head of the log before it stores a batch. */
@@ -819,7 +842,7 @@ public final class LoadedSpace extends Cached {
             if (failure == null) {
                 result.complete(null);
             } else if (failure instanceof LostChangesException loss && isDeleted()) {
-                wiring.afterDeletion(() -> completeIfKept(result, number, loss));
+                wiring.afterDeletion(name, () -> completeIfKept(result, number, loss));
             } else {
                 result.completeExceptionally(failure);
             }

@@ -3,6 +3,7 @@ package org.crdt4j.spaces.loaded;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
@@ -28,6 +29,9 @@ public interface Wiring {
     /** Reports that this process has changed a space. It is called under the lock of the replica. */
     void edited(String space);
 
+    /** Reports events that the calling thread has made for the application in a copy of a space. It is called under the lock of that replica. */
+    void made(String space, Replica copy, CausalContext events);
+
     /** Reports that a client has read a space from its store, which took it from one version to another. It is called under the lock of the replica. */
     void read(String space, VersionVector before, VersionVector after);
 
@@ -41,7 +45,7 @@ public interface Wiring {
     boolean wasRevoked(String space, int generation);
 
     /** Runs a step later, when the client has finished the deletion of a space that it may be making now. */
-    void afterDeletion(Runnable step);
+    void afterDeletion(String space, Runnable step);
 
     /** Reports that the log of a space is long enough for a snapshot. */
     void snapshotIsDue(String space);

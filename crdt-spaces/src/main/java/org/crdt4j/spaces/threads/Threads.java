@@ -19,6 +19,9 @@ public final class Threads {
     /* as many as a web server has for requests, since they may wait for the store */
     private static final int CONNECTIONS = 200;
 
+    /* A space that waits for the application does not count. */
+    private static final int TRACKS = 8;
+
     /* so that upkeep which waits for the lock of a space does not hold up polling and unloading */
     private static final int TIMERS = 2;
 
@@ -30,8 +33,11 @@ public final class Threads {
     /** Runs the queues of the sessions of a server. */
     public final Executor connections;
 
-    /** The queue of a client. */
+    /** The queue of a client's connection. */
     public final Executor client;
+
+    /** Runs the queues of the spaces of a client. */
+    public final Executor tracks;
 
     /** Reads the store in the background. It drops tasks after {@link #close}. */
     public final Executor readers;
@@ -58,6 +64,7 @@ public final class Threads {
         callbacks = choice.apply("callbacks", pool("callbacks", Integer.MAX_VALUE));
         connections = choice.apply("connections", pool("connections", CONNECTIONS));
         client = choice.apply("client", SerialQueue.on(connections));
+        tracks = choice.apply("tracks", pool("tracks", TRACKS));
         readers = choice.apply("reader", untilClosed(pool("reader", READERS)));
         snapshotPool = pool("snapshots", 1);
         snapshots = choice.apply("snapshots", untilClosed(snapshotPool));

@@ -2,10 +2,9 @@
 package org.crdt4j.spaces.threads;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -19,22 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param <K> what a future waits for
  * @param <T> the result of the futures
  */
+@SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
 public final class Waiters<K, T extends @Nullable Object> {
 
-    /* Waiters are compared by identity, since several may have the same key. */
-    private final class Waiter {
-        final K key;
-        final CompletableFuture<T> future;
-
-        Waiter(K key, CompletableFuture<T> future) {
-            this.key = key;
-            this.future = future;
-        }
-    }
-
-    /* Most lists are empty most of the time, and then have no set. */
+    /* Most lists are empty most of the time, and then have no map. */
     @GuardedBy("this")
-    private @Nullable Set<Waiter> waiting;
+    private @Nullable Map<CompletableFuture<T>, K> waiting;
 
     /** Cancels a future that only serves another one as soon as that one is done, so that a wait which was given up is forgotten everywhere. */
     public static void passCancellation(CompletableFuture<?> from, CompletableFuture<?> to) {
@@ -45,16 +34,16 @@ public final class Waiters<K, T extends @Nullable Object> {
 
     /** Keeps a future until it is done. */
     public void add(K key, CompletableFuture<T> future) {
-        Waiter waiter = new Waiter(key, future);
         synchronized (this) {
-            waiting = waiting == null ? new LinkedHashSet<>(2) : waiting;
-            waiting.add(waiter);
+            waiting = waiting == null ? new LinkedHashMap<>(2) : waiting;
+            waiting.put(future, key);
         }
-        var unused = future.handle((result, failure) -> forget(waiter));
+        var unused = future.handle((result, failure) -> remove(future));
     }
 
-    private synchronized boolean forget(Waiter waiter) {
-        boolean wasWaiting = waiting != null && waiting.remove(waiter);
+    /** Takes a future out, and returns whether it was waiting. The caller then has to complete it. */
+    public synchronized boolean remove(CompletableFuture<T> future) {
+        boolean wasWaiting = waiting != null && waiting.remove(future) != null;
         if (waiting != null && waiting.isEmpty()) {
             waiting = null;
         }
@@ -66,41 +55,36 @@ public final class Waiters<K, T extends @Nullable Object> {
     }
 
     /** Returns the keys that meet a condition. */
-    public List<K> keys(Predicate<? super K> condition) {
-        List<K> keys = new ArrayList<>(0);
-        find(condition).forEach(waiter -> keys.add(waiter.key));
-        return keys;
+    public synchronized List<K> keys(Predicate<? super K> condition) {
+        return waiting == null
+                ? List.of()
+                : waiting.values().stream().filter(condition).toList();
     }
 
     /** Takes the futures out whose keys meet a condition, and completes each in a task of its own, since that runs code of the application. */
     public void complete(Predicate<? super K> condition, T result, Executor executor) {
-        take(condition).forEach(waiter -> executor.execute(() -> waiter.future.complete(result)));
+        take(condition).forEach((future, key) -> executor.execute(() -> future.complete(result)));
     }
 
     /** Like {@link #complete}, with a failure for each key. */
     public void fail(Predicate<? super K> condition, Function<? super K, Throwable> failures, Executor executor) {
-        for (Waiter waiter : take(condition)) {
-            Throwable failure = failures.apply(waiter.key);
-            executor.execute(() -> waiter.future.completeExceptionally(failure));
-        }
+        take(condition).forEach((future, key) -> {
+            Throwable failure = failures.apply(key);
+            executor.execute(() -> future.completeExceptionally(failure));
+        });
     }
 
-    private synchronized List<Waiter> take(Predicate<? super K> condition) {
-        List<Waiter> found = find(condition);
-        found.forEach(this::forget);
-        return found;
-    }
-
-    private synchronized List<Waiter> find(Predicate<? super K> condition) {
+    private synchronized Map<CompletableFuture<T>, K> take(Predicate<? super K> condition) {
         if (waiting == null) {
-            return List.of();
+            return Map.of();
         }
-        List<Waiter> found = new ArrayList<>();
-        for (Waiter waiter : waiting) {
-            if (condition.test(waiter.key)) {
-                found.add(waiter);
+        Map<CompletableFuture<T>, K> taken = new LinkedHashMap<>();
+        waiting.forEach((future, key) -> {
+            if (condition.test(key)) {
+                taken.put(future, key);
             }
-        }
-        return found;
+        });
+        taken.keySet().forEach(this::remove);
+        return taken;
     }
 }

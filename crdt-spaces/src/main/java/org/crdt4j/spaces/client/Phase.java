@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.util.List;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.spaces.sync.SyncReason;
+
+/** What a client is doing with the changes of one space. Immutable. */
+sealed interface Phase {
+
+    Phase IDLE = new Idle();
+
+    /** There is no upload. The next round plans one if the server lacks something. */
+    record Idle() implements Phase {}
+
+    /**
+     * An upload is under way.
+     *
+     * @param part the first part that the server has not taken yet
+     * @param rest the parts after it
+     * @param from the version of the server for which it was made
+     * @param edits the count of the local changes that it includes
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Uploading(byte[] part, List<byte[]> rest, VersionVector from, long edits, long doneBytes, long totalBytes)
+            implements Phase {
+
+        /** Returns the beginning of an upload with one or more parts. */
+        static Uploading of(List<byte[]> parts, VersionVector from, long edits) {
+            long bytes = parts.stream().mapToLong(each -> each.length).sum();
+            return new Uploading(parts.get(0), tail(parts), from, edits, 0, bytes);
+        }
+
+        /** Returns what follows when the present part is done. */
+        Phase next() {
+            return rest.isEmpty()
+                    ? IDLE
+                    : new Uploading(rest.get(0), tail(rest), from, edits, doneBytes + part.length, totalBytes);
+        }
+
+        /* This is a copy, so that the parts which are done do not stay in memory. */
+        private static List<byte[]> tail(List<byte[]> parts) {
+            return List.copyOf(parts.subList(1, parts.size()));
+        }
+    }
+
+    /** The changes are not sent until {@link Retries} or the application asks for another attempt. The news of the server still arrive. */
+    record Refused(SyncReason reason) implements Phase {}
+
+    /** Nothing is asked for a while. */
+    record Paused(SyncReason reason) implements Phase {}
+}

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.crdt4j.spaces.sync.SyncException;
+import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.threads.Waiters;
+
+/** One call of {@code sendAll}. The connection's queue owns it until all its parts are done. */
+final class SendingOfAll {
+
+    private final Client client;
+    private final Duration timeout;
+    private final CompletableFuture<Void> result = new CompletableFuture<>();
+    private final Map<Track, Receipts.Receipt> parts = new LinkedHashMap<>();
+    private boolean isTimed;
+    private boolean hasAllParts;
+
+    SendingOfAll(Client client, Duration timeout) {
+        this.client = client;
+        this.timeout = timeout;
+    }
+
+    /** Returns the future for the application. Thread-safe. */
+    CompletableFuture<Void> begin() {
+        post(this::lookAtOtherPrograms);
+        return result;
+    }
+
+    private void post(Runnable step) {
+        client.post(
+                () -> {
+                    try {
+                        step.run();
+                    } catch (RuntimeException failure) {
+                        failOnDevice(failure);
+                    }
+                },
+                () -> fail(Reasons.CLOSED));
+    }
+
+    private void failOnDevice(Throwable failure) {
+        fail(Reasons.ofDevice(failure, String.valueOf(failure.getMessage())));
+    }
+
+    private void fail(SyncReason reason) {
+        client.callbacks.execute(() -> result.completeExceptionally(new SyncException(reason)));
+    }
+
+    private void lookAtOtherPrograms() {
+        CompletableFuture<Void> checked = client.otherPrograms.check();
+        if (!checked.isDone()) { // a space may be in a long update
+            startTimer();
+        }
+        var unused = checked.whenComplete((done, failure) -> {
+            if (failure == null) {
+                post(this::send);
+            } else {
+                failOnDevice(failure.getCause() == null ? failure : failure.getCause());
+            }
+        });
+    }
+
+    private void send() {
+        client.shelf.load(); // no notification tells that another program has discarded work
+        for (Track track : client.tracks.active()) {
+            if (track.hasUnsent()
+                    || client.shelf.awaitsAccess(track.space)
+                    || !client.shelf.heldBack(track.space).isEmpty()) {
+                Receipts.Receipt part = track.receipts.open();
+                track.receipts.list(part);
+                parts.put(track, part);
+                track.await(part);
+                Waiters.passCancellation(result, part.future);
+            }
+        }
+        hasAllParts = true;
+        if (!parts.isEmpty()) {
+            client.connection.reconnect();
+            startTimer();
+        }
+        var unused = CompletableFuture.allOf(
+                        parts.values().stream().map(part -> part.future).toArray(CompletableFuture<?>[]::new))
+                .whenCompleteAsync((done, failure) -> end(), client.callbacks);
+    }
+
+    private void startTimer() {
+        if (!isTimed) {
+            isTimed = true;
+            client.after(timeout, this::giveUp);
+        }
+    }
+
+    private void giveUp() {
+        if (!hasAllParts) {
+            fail(Reasons.TOO_SLOW);
+        }
+        parts.forEach((track, part) ->
+                track.receipts.failNow(part, track.report.get().reason().orElse(Reasons.TOO_SLOW), true));
+    }
+
+    /* A user who may only read is synchronised, although the work that was set aside has not been sent. */
+    private void end() {
+        parts.forEach((track, part) -> {
+            Throwable failure = part.future.handle((done, thrown) -> thrown).join();
+            if (failure != null) {
+                result.completeExceptionally(failure);
+            } else if (client.shelf.awaitsAccess(track.space)) {
+                result.completeExceptionally(new SyncException(track.space, Reasons.STILL_SET_ASIDE, true));
+            }
+            client.shelf.heldBack(track.space).stream()
+                    .findFirst()
+                    .ifPresent(
+                            work -> result.completeExceptionally(new SyncException(track.space, work.reason(), true)));
+        });
+        result.complete(null);
+    }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.SerialQueue;
+
+/** Runs the steps of one space in order. A step may wait for the lock of that space, and no other space waits for it. Thread-safe. */
+final class TrackQueue {
+
+    private final Client client;
+    private final Track track;
+    private final SerialQueue queue;
+
+    /* The queue owns this, so the steps that were added before closing still run. */
+    private boolean isClosed;
+
+    TrackQueue(Track track) {
+        this.track = track;
+        client = track.client;
+        queue = SerialQueue.on(client.trackThreads);
+    }
+
+    /** Whether the calling thread is within a step. */
+    boolean isCurrent() {
+        return queue.isCurrent();
+    }
+
+    /** Runs a step, or the other one if the client is closed by then. */
+    void post(Runnable step, Runnable otherwise) {
+        queue.execute(() -> {
+            if (isClosed) {
+                otherwise.run();
+            } else if (client.spaces.isInUse(
+                    track.space)) { // a wait for a long update uses up neither the turns nor the threads
+                client.rounds.giveWay(track);
+                ApplicationCode.run(() -> run(step, false));
+            } else {
+                run(step, true);
+            }
+        });
+    }
+
+    private void run(Runnable step, boolean needsTurn) {
+        try {
+            step.run();
+            client.rounds.proceed(track, needsTurn);
+        } catch (RuntimeException | Error failure) {
+            client.post(() -> client.failed(failure));
+            client.rounds.disconnected(track, null); // at once, so that the rest of an answer is ignored
+        }
+    }
+
+    /** Runs a step on the calling thread, after those that were added before, and returns its result. */
+    <R> R call(Supplier<R> step) {
+        List<R> result = new ArrayList<>(1);
+        boolean wasInterrupted = Thread.interrupted(); // the steps use the store
+        try {
+            queue.runAndWait(() -> {
+                if (isClosed) {
+                    throw Reasons.closed();
+                }
+                result.add(step.get());
+            });
+            return result.get(0);
+        } finally {
+            track.post(() -> {}); // a round that is due by now begins in the background
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Fails the waiting futures, and returns a future that completes when no step uses the space any more. */
+    CompletableFuture<Void> close() {
+        return queue.submit(
+                () -> {
+                    isClosed = true;
+                    client.rounds.disconnected(track, Reasons.CLOSED);
+                },
+                false);
+    }
+}
