@@ -74,7 +74,6 @@ final class Agenda implements InstantSource {
 
         private final Deque<Runnable> tasks = new ArrayDeque<>();
         private final String name;
-        private boolean hurries;
 
         Lane(String name) {
             this.name = name;
@@ -83,25 +82,7 @@ final class Agenda implements InstantSource {
         @Override
         public void execute(Runnable task) {
             tasks.add(task);
-            if (hurries) {
-                hurries = false;
-                while (!tasks.isEmpty()) {
-                    next();
-                }
-            } else {
-                soon(name, this::next);
-            }
-        }
-
-        private void next() {
-            if (!tasks.isEmpty()) {
-                tasks.remove().run();
-            }
-        }
-
-        /** Runs the next task at once, after those before it, since its caller will wait for it. */
-        void hurry() {
-            hurries = true;
+            soon(name, () -> tasks.remove().run());
         }
     }
 }

@@ -14,7 +14,7 @@ final class Run {
 
     final String name;
     final Disk.Line line;
-    final Agenda.Lane clientThread;
+    private final Agenda.Lane clientThread;
     private final Agenda agenda;
     private Stepped stepped;
     private boolean isCommitDue;

@@ -285,7 +285,6 @@ final class Story {
     private void reset(World.Device device, String space) {
         model.allowDrop(device.name, space);
         var sync = device.run.space(space).sync();
-        device.run.clientThread.hurry();
         var unused = random.nextBoolean() ? sync.reset() : sync.deleteFromDevice();
     }
 
