@@ -280,7 +280,7 @@ public final class Client {
 
     /** Disconnects, and returns a future that completes when the client no longer uses the spaces. Unsent changes wait for the next start. */
     public CompletableFuture<Void> close() {
-        return CompletableFuture.supplyAsync(this::beginClosing, queue).thenCompose(ended -> ended);
+        return CompletableFuture.completedFuture(true).thenComposeAsync(unused -> beginClosing(), queue);
     }
 
     private CompletableFuture<Void> beginClosing() {
