@@ -107,6 +107,10 @@ final class Component {
         return merging;
     }
 
+    boolean isOptional() {
+        return optional;
+    }
+
     boolean isPlainRegister() {
         return kind == Kind.REGISTER && !optional;
     }

@@ -295,7 +295,7 @@ public final class Policy<R extends Record> {
         }
     }
 
-    private Component named(String name) {
+    Component named(String name) {
         return components.stream()
                 .filter(component -> component.name().equals(name))
                 .findFirst()
@@ -320,7 +320,8 @@ public final class Policy<R extends Record> {
     }
 
     /* returns a component of a record that may be Refused */
-    private @Nullable Object valueOf(Component component, Object record) {
+    @Nullable
+    Object valueOf(Component component, Object record) {
         return record instanceof Refused refused
                 ? ((List<?>) refused.content()).get(components.indexOf(component))
                 : component.get(record);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Inventory;
@@ -17,6 +18,7 @@ import org.crdt4j.document.Document;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.Path;
 import org.crdt4j.document.Policy;
+import org.crdt4j.document.ProtectedItems;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReplicaObjects;
@@ -28,6 +30,7 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
     private final String prefix;
     private final Class<?> type;
     private final Map<String, Function<Document, @Nullable Object>> readers = new LinkedHashMap<>();
+    private final Map<String, ProtectedItems> inItems = new LinkedHashMap<>();
 
     ReadOnlyRule(String prefix, Class<?> type, List<String> components) {
         this.prefix = Objects.requireNonNull(prefix, "prefix");
@@ -36,8 +39,14 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
             throw new IllegalArgumentException(
                     "name the components of " + type.getSimpleName() + " that are read-only");
         }
-        components.forEach(
-                component -> readers.put(component, Policy.ofAny(type).readerOf(component)));
+        for (String component : components) {
+            Optional<ProtectedItems> items = ProtectedItems.of(type, component);
+            if (items.isPresent()) {
+                inItems.put(component, items.get());
+            } else {
+                readers.put(component, Policy.ofAny(type).readerOf(component));
+            }
+        }
     }
 
     @Override
@@ -56,11 +65,29 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
                                 read(upload.before(), name, reader.getValue()),
                                 read(upload.after(), name, reader.getValue()))
                         || isTouched(upload, name, reader.getKey())) {
-                    return Verdict.refuse("clients cannot change '" + reader.getKey() + "' of '" + name + "'");
+                    return refusal(reader.getKey(), name);
+                }
+            }
+            for (Map.Entry<String, ProtectedItems> items : inItems.entrySet()) {
+                if (isChanged(upload, name, items.getValue())) {
+                    return refusal(items.getKey(), name);
                 }
             }
         }
         return Verdict.accept();
+    }
+
+    private static Verdict refusal(String component, String name) {
+        return Verdict.refuse("clients cannot change '" + component + "' of '" + name + "'");
+    }
+
+    private static boolean isChanged(Upload upload, String name, ProtectedItems items) {
+        Predicate<List<String>> deletes = path -> upload.deletesDocument(name, path);
+        return upload.before()
+                .document(name)
+                .read((Document before) -> upload.after()
+                        .document(name)
+                        .read((Document after) -> items.isChanged(before, after, deletes)));
     }
 
     private static boolean isWithin(String path, String component) {

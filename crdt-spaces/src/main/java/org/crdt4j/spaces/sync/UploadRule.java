@@ -44,8 +44,15 @@ public interface UploadRule<U> {
      * Returns the rule that clients cannot change some components of the documents whose names begin with a prefix. Each object with
      * the prefix must be a document. In one that a client creates, they must have their defaults. A client can delete a document only while they have their defaults.
      *
-     * @param components names of components of the record, with dots for those of nested records: {@code "price"}, {@code "customer.discount"}
-     * @throws IllegalArgumentException if there are none, or the record lacks one
+     * <p>A path such as {@code "lines.price"} protects a component of each item of a list that merges by id, or of each value of a map that
+     * merges by key. Clients can change the other components and move the items. They can add or remove an item only while the protected
+     * component has its default. If a document still stores such a list as whole values, clients cannot change that list until the server
+     * has {@linkplain org.crdt4j.document.RecordList#convert converted} it.
+     *
+     * @param components names of components of the record, with dots for those of nested records and of items: {@code "price"}, {@code
+     *     "customer.discount"}, {@code "lines.price"}
+     * @throws IllegalArgumentException if there are none, if the record lacks one, or if one is part of a record that is stored as a whole
+     *     value, such as an item of a list without ids
      */
     static <U> UploadRule<U> readOnly(String prefix, Class<?> type, String... components) {
         return new ReadOnlyRule<>(prefix, type, List.of(components));

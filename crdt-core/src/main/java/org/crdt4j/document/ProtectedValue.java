@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.Stamped;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.internal.RecordType;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The protected component of one record that may be absent, see {@link ProtectedItems}.
+ *
+ * @param policy that of the record
+ * @param names the path of the component in it, which leads only through records that are always present
+ */
+record ProtectedValue(Policy<?> policy, List<String> names) {
+
+    /* Stands for a default of Kotlin that cannot be computed, because the constructor refuses the other arguments. */
+    private static final Object UNKNOWN_DEFAULT = new Object();
+
+    /* Stands for a value that cannot be read, so that damaging a value counts as a change. */
+    private record Fault(String reason) {}
+
+    /** Returns the result of reading, or an object that stands for its failure. */
+    static @Nullable Object orFault(Supplier<@Nullable Object> reading) {
+        try {
+            return reading.get();
+        } catch (IllegalArgumentException | IllegalStateException | ArithmeticException | CrdtException unreadable) {
+            return new Fault(unreadable.toString());
+        }
+    }
+
+    boolean isChanged(ComparedPlace record) {
+        List<Document> before = record.shownBefore();
+        List<Document> after = record.shownAfter();
+        Object earlier = before.isEmpty() ? UNKNOWN_DEFAULT : valueIn(before);
+        Object value = valueIn(after);
+        boolean hasBothValues = !after.isEmpty() && !UNKNOWN_DEFAULT.equals(earlier) && !UNKNOWN_DEFAULT.equals(value);
+        boolean keepsValue =
+                hasBothValues ? Objects.deepEquals(earlier, value) : (hasDefault(before) && hasDefault(after));
+        return !keepsValue || isChangedWhereHidden(record) || isWritten(record, value, hasDefault(after));
+    }
+
+    /* The fields that are left of a removed item are shown again if someone adds its id concurrently. */
+    private boolean isChangedWhereHidden(ComparedPlace record) {
+        for (List<String> path : record.paths()) {
+            if (!record.after().shown().contains(path)) {
+                List<Document> before = Place.documentsAt(record.before().root(), List.of(path));
+                List<Document> after = Place.documentsAt(record.after().root(), List.of(path));
+                if (!hasDefault(after) && !Objects.deepEquals(valueIn(before), valueIn(after))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /* Some changes leave the value as it is: a field of another kind, a write that loses against a later one, the formatting of a text, and
+     * a deletion whose author has not seen the latest write. */
+    private boolean isWritten(ComparedPlace record, @Nullable Object value, boolean isDefault) {
+        Component component = first();
+        ComparedPlace place = record.at(component.storedNames());
+        if (place.isWrittenAs(kind -> !component.mayBeStoredAs(kind))) {
+            return true;
+        } else if (names.size() > 1) {
+            return inner().isWritten(place, value, isDefault);
+        } else if (!isDefault && record.isDeleted()) {
+            return true;
+        } else if (component.field().kind() == Kind.REGISTER) {
+            return place.paths().stream().anyMatch(path -> writesOtherValue(place, path, value));
+        }
+        boolean isNew = place.paths().stream()
+                .allMatch(path ->
+                        place.before().field(path, component.field().kind()).isEmpty());
+        return place.isWrittenAs(kind -> kind != component.field().kind() || !isNew)
+                || (component.isRecord()
+                        && !misfitsIn(place.before(), place).containsAll(misfitsIn(place.after(), place)));
+    }
+
+    private Set<String> misfitsIn(ComparedPlace.Side side, ComparedPlace place) {
+        Set<String> misfits = new HashSet<>();
+        Place.documentsAt(side.root(), place.paths())
+                .forEach(document -> misfits.addAll(first().nested().misfitsIn(document)));
+        return misfits;
+    }
+
+    /* A register may be written again with its value, since that is how a user corrects it. */
+    private boolean writesOtherValue(ComparedPlace place, List<String> path, @Nullable Object value) {
+        if (!(place.after().field(path, Kind.REGISTER).orElse(null) instanceof LastWriterWinsRegister<?> register)) {
+            return false;
+        }
+        CausalContext earlier = place.before().writesOf(path, Kind.REGISTER);
+        DotFun<? extends Stamped<?>> writes = register.frozenStore();
+        for (int index = 0; index < writes.size(); index++) {
+            Object stored = writes.value(index).value();
+            if (!earlier.covers(writes.dot(index)) && !Objects.deepEquals(value, orFault(() -> shown(stored)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private @Nullable Object shown(@Nullable Object stored) {
+        FieldForm field = first().field();
+        return stored == null || field.isNull(stored)
+                ? null
+                : field.form().shownInPart(stored, names.get(0)).orElseGet(() -> new Fault("the value is unknown"));
+    }
+
+    /** Returns the value in the documents of the record, without an {@code Optional} around it. */
+    @Nullable
+    Object valueIn(List<Document> documents) {
+        return orFault(() -> {
+            Object value = first().read(documents, 1);
+            if (value instanceof Refused && names.size() > 1) {
+                return inner().valueIn(nestedIn(documents));
+            } else if (!KotlinDefault.PENDING.equals(value)) {
+                return within(value);
+            }
+            Object record = policy.readOrRefusal(documents, 1);
+            return record instanceof Refused ? UNKNOWN_DEFAULT : within(first().get(record));
+        });
+    }
+
+    private boolean hasDefault(List<Document> documents) {
+        Object value = documents.isEmpty() ? UNKNOWN_DEFAULT : valueIn(documents);
+        return UNKNOWN_DEFAULT.equals(value)
+                || (!(value instanceof Fault) && Objects.deepEquals(value, orFault(() -> defaultIn(documents))));
+    }
+
+    /* A default of Kotlin is known only beside the other arguments of the constructor, so it depends on the documents. */
+    private @Nullable Object defaultIn(List<Document> documents) {
+        Object value = first().read(List.of(), 1);
+        if (KotlinDefault.PENDING.equals(value)) {
+            value = kotlinDefaultBeside(ItemForm.accepted(policy.readOrRefusal(documents, 1)));
+        }
+        return value instanceof Refused && names.size() > 1 ? inner().defaultIn(nestedIn(documents)) : within(value);
+    }
+
+    private List<Document> nestedIn(List<Document> documents) {
+        List<Document> nested = new ArrayList<>();
+        documents.forEach(document -> nested.addAll(Place.documentsAt(
+                document, first().storedNames().stream().map(List::of).toList())));
+        return nested;
+    }
+
+    private @Nullable Object kotlinDefaultBeside(Object record) {
+        RecordType type = RecordType.of(policy.type());
+        try {
+            return type.defaultOf(type.parts().get(policy.components().indexOf(first())), record);
+        } catch (InvocationTargetException refused) {
+            throw new IllegalStateException("the constructor refuses the default of " + first(), refused);
+        }
+    }
+
+    /* Returns the protected part of a value of the first component. */
+    private @Nullable Object within(@Nullable Object value) {
+        if (names.size() == 1 || value == null) {
+            return value instanceof Optional<?> optional ? optional.orElse(null) : Refused.contentOf(value);
+        }
+        ProtectedValue inner = inner();
+        return inner.within(inner.policy.valueOf(inner.first(), value));
+    }
+
+    private Component first() {
+        return policy.named(names.get(0));
+    }
+
+    private ProtectedValue inner() {
+        return new ProtectedValue(first().nested(), names.subList(1, names.size()));
+    }
+}
