@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.crdt4j.faults.Devices;
@@ -83,6 +84,44 @@ final class CloseTest {
         one.spaces().close();
 
         assertEquals(List.of(), one.losses());
+    }
+
+    @Test
+    void withForgetAfter_justAfterInitialize_storesTheLastUpkeep() {
+        Running one = processes.start(builder -> builder.forgetAfter(Duration.ofDays(30)));
+        Space ann = one.space("ann");
+        stored(ann, () -> ann.initialize(tx -> tx.set("items").add("milk")));
+
+        one.spaces().close();
+
+        assertEquals(List.of(), one.losses());
+        assertEquals(Set.of("milk"), processes.start().space("ann").set("items").snapshot());
+    }
+
+    @Test
+    void withForgetAfter_readsTheCommitsOfOthersThatItsFirstEventWaitsFor() {
+        closeWithAnUnreadCommit(builder -> builder.forgetAfter(Duration.ofDays(30)));
+    }
+
+    @Test
+    void withTimeToLive_readsTheCommitsOfOthersThatItsFirstEventWaitsFor() {
+        closeWithAnUnreadCommit(builder -> builder.timeToLive("items", Duration.ofDays(30)));
+    }
+
+    private void closeWithAnUnreadCommit(UnaryOperator<SpacesBuilder> upkeep) {
+        Running one = processes.start(new Line(database).deaf(), upkeep);
+        Space elsewhere = processes.start().space("ann");
+        assertEquals(Set.of(), one.space("ann").set("items").snapshot());
+        add(elsewhere, "milk");
+        one.space("ann").refresh();
+        add(elsewhere, "tea");
+
+        one.spaces().close();
+
+        assertEquals(List.of(), one.losses());
+        assertEquals(
+                Set.of("milk", "tea"),
+                processes.start().space("ann").set("items").snapshot());
     }
 
     /* Returns when a thread that closes the spaces is waiting or has ended. The future says whether another was done at its end. */

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
@@ -164,6 +165,15 @@ public final class Cache<K, V extends Cached> {
     public @Nullable V acquireIfReady(K key) {
         V value = peek(key);
         return value != null && !isClosed && !value.isStale() && value.tryHold() ? value : null;
+    }
+
+    /**
+     * Like {@link #acquireIfReady}, for a value that meets a condition. It also works after {@link #refuseUses}, for the work that the last
+     * changes need to reach the log.
+     */
+    public @Nullable V acquireToFinish(K key, Predicate<V> condition) {
+        V value = peek(key);
+        return value != null && !value.isStale() && condition.test(value) && value.tryHold() ? value : null;
     }
 
     /* returns null if the slot has left the cache, or is empty and is not to be filled */

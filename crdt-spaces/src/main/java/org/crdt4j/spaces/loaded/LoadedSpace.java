@@ -521,6 +521,12 @@ public final class LoadedSpace extends Cached {
         return Objects.requireNonNull(own).headIs(inStore);
     }
 
+    /** Whether its events cannot be stored until the log has been read. */
+    boolean waitsForRead() {
+        OwnEvents events = own;
+        return events != null && events.waitsForRead();
+    }
+
     boolean mayStore(Unconfirmed.Batch batch) {
         OwnEvents events = own;
         return !batch.hasLocalEvents() || events == null || events.mayBeStored();
@@ -550,7 +556,11 @@ public final class LoadedSpace extends Cached {
                 tail.addRows(batch.runs().size(), bytes);
             }
         }
-        OwnEvents events = batch.hasLocalEvents() ? own : null;
+        OwnEvents watched = own;
+        if (follows && watched != null) { // it knows these entries, so its first event need not wait for a read of them
+            boolean unused = watched.readUpTo(after.position());
+        }
+        OwnEvents events = batch.hasLocalEvents() ? watched : null;
         if (events != null) {
             lease().wrote(name, after); // before the space can be unloaded
         }

@@ -70,6 +70,11 @@ final class OwnEvents {
         return read >= required;
     }
 
+    /** Whether a commit has seen a head that has not been read yet. */
+    synchronized boolean waitsForRead() {
+        return !needsHead() && !mayBeStored();
+    }
+
     /** Records the head that a commit has seen. Returns whether events may be stored now. */
     synchronized boolean headIs(Store.Head head) {
         required = head.position();

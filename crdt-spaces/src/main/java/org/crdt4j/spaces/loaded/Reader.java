@@ -32,7 +32,7 @@ public final class Reader {
         this.writer = writer;
         jobs = new Jobs(
                 readers,
-                this::refresh,
+                this::refreshAsRequested,
                 failure -> diagnostics.failed("changes of other processes cannot be read now", failure));
     }
 
@@ -96,6 +96,21 @@ public final class Reader {
                 cache.releaseUnused(loaded);
             }
         }
+    }
+
+    /* Closing refuses all uses and then waits for the last changes, so a read that these changes wait for must not count as a use. */
+    private void refreshAsRequested(String space) {
+        LoadedSpace waiting = cache.acquireToFinish(space, LoadedSpace::waitsForRead);
+        if (waiting != null) {
+            try {
+                if (refresh(waiting)) {
+                    return;
+                }
+            } finally {
+                cache.releaseUnused(waiting);
+            }
+        }
+        refresh(space);
     }
 
     /* Returns false if the space has to be replaced. */
