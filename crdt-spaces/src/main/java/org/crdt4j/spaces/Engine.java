@@ -258,6 +258,11 @@ final class Engine {
         public LostChangesException loss(String space, LostChangesException.Reason reason, ReplicaObjects copy) {
             return new LostChangesException(space, reason, copy);
         }
+
+        @Override
+        public LostChangesException lossByRestore(String space, ReplicaObjects copy) {
+            return LostChangesException.afterRestore(space, copy);
+        }
     }
 
     private final class Hints implements Store.Listener {

@@ -16,6 +16,7 @@ public final class LostChangesException extends RuntimeException {
         /**
          * The process could not go on under its identity: it did not reach the store for longer than its {@linkplain SpacesBuilder#lease
          * lease}, or it read the space from a standby that lagged. A restore that has lost a deletion of the space is reported in this way too.
+         * So is a restore after which a client has to return to the server's state. That client sets its own changes aside.
          */
         FENCED,
 
@@ -40,11 +41,36 @@ public final class LostChangesException extends RuntimeException {
 
     private final transient ReplicaObjects copy;
 
+    /** Whether a client has returned to the state of a server whose database was restored. */
+    private final boolean followsRestore;
+
     LostChangesException(String space, Reason reason, ReplicaObjects copy) {
-        super("unconfirmed changes of space '" + space + "' were dropped: " + describe(reason), null, true, false);
+        this(
+                "unconfirmed changes of space '" + space + "' were dropped: " + describe(reason),
+                space,
+                reason,
+                copy,
+                false);
+    }
+
+    private LostChangesException(
+            String message, String space, Reason reason, ReplicaObjects copy, boolean followsRestore) {
+        super(message, null, true, false);
         this.space = space;
         this.reason = reason;
         this.copy = copy;
+        this.followsRestore = followsRestore;
+    }
+
+    /** Reports that a client has returned to the state of a server whose database was restored. */
+    static LostChangesException afterRestore(String space, ReplicaObjects copy) {
+        String message = "space '" + space + "' has returned to the state of the server, whose database was restored."
+                + " If this device has made changes that the server lacks, they are kept: see sync().setAside()";
+        return new LostChangesException(message, space, Reason.FENCED, copy, true);
+    }
+
+    boolean followsRestore() {
+        return followsRestore;
     }
 
     private static String describe(Reason reason) {

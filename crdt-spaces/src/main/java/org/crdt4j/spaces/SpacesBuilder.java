@@ -181,7 +181,7 @@ public final class SpacesBuilder {
     }
 
     /**
-     * Sets what happens when changes of a space are dropped. By default an error is logged. {@link Spaces#close} waits for these calls, for
+     * Sets what happens when changes of a space are dropped. By default that is logged. {@link Spaces#close} waits for these calls, for
      * the {@linkplain #patience patience} or ten seconds, whichever is longer.
      *
      * @param listener gets the reason, and a copy of the space with these changes
@@ -228,7 +228,7 @@ public final class SpacesBuilder {
                     lost.space(),
                     lost.reason());
         } else {
-            Diagnostics.LOGGER.log(Level.ERROR, lost.getMessage());
+            Diagnostics.LOGGER.log(lost.followsRestore() ? Level.WARNING : Level.ERROR, lost.getMessage());
         }
     }
 

@@ -761,7 +761,7 @@ public final class LoadedSpace extends Cached {
         Reason cause = drop == null ? causeOf(reason) : drop.reason;
         LostChangesException first;
         synchronized (this) {
-            first = lost == null ? wiring.loss(name, cause, replica) : lost;
+            first = lost == null ? lossOf(cause, drop) : lost;
             lost = first;
             if (!isClosed) {
                 losses.ended(this);
@@ -769,6 +769,13 @@ public final class LoadedSpace extends Cached {
         }
         unconfirmed.fail(first);
         return first;
+    }
+
+    /* A client that deletes a space from its device has not lost its identity. It gives that reason only for a restore of the server. */
+    private LostChangesException lossOf(Reason cause, @Nullable Dropping drop) {
+        return drop != null && cause == Reason.FENCED
+                ? wiring.lossByRestore(name, replica)
+                : wiring.loss(name, cause, replica);
     }
 
     /* Another program that deletes a space from the device notes in the store whether it was revoked. */

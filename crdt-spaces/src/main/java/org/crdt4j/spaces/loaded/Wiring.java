@@ -64,4 +64,7 @@ public interface Wiring {
 
     /** Creates the exception that reports lost changes. */
     LostChangesException loss(String space, LostChangesException.Reason reason, ReplicaObjects copy);
+
+    /** Creates the exception that reports that a client has returned to the state of a restored server. */
+    LostChangesException lossByRestore(String space, ReplicaObjects copy);
 }

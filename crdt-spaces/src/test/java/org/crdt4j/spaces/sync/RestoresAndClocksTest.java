@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
@@ -169,6 +172,51 @@ final class RestoresAndClocksTest {
         assertEquals(Set.of("a"), items(bob.synced("list")));
         move(ann, restored);
         until(() -> items(bob.space("list")).size() == 2);
+    }
+
+    @Test
+    void workInASpaceThatWasDeletedSinceTheBackupIsSetAsideAndLoggedAsKept() {
+        Cable cable = new Cable(server.endpoint());
+        List<LogRecord> log = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("org.crdt4j.spaces");
+        logger.setFilter(entry -> {
+            String message = String.valueOf(entry.getMessage());
+            if (message.contains("'diary'") && !message.startsWith("the server has refused")) {
+                log.add(entry);
+            }
+            return true;
+        });
+        try (Spaces cy = Spaces.builder("cy")
+                .store(new MemoryStore())
+                .server(cable, () -> "cy")
+                .open()) {
+            Space diary = cy.space("diary");
+            done(diary.sync().confirm(() -> add(diary, "old")));
+            Store copy = Devices.backup(database);
+            server.space("diary").delete();
+            until(() -> items(diary).isEmpty());
+            done(diary.sync().synced().exceptionally(deleted -> null));
+            done(diary.sync().confirm(() -> add(diary, "new")));
+
+            cable.cut();
+            cable.leadTo(devices.server(copy).endpoint());
+            cable.mend();
+            cy.reconnect();
+            until(() -> items(diary).equals(Set.of("old")) && !log.isEmpty());
+
+            SetAsideWork work = diary.sync().setAside().get(0);
+            assertEquals(SyncReason.Kind.RESTORED, work.reason().kind());
+            assertEquals(Set.of("new"), work.read().set("items").elements());
+        } finally {
+            logger.setFilter(null);
+        }
+        assertEquals(
+                List.of(
+                        "WARNING space 'diary' has returned to the state of the server, whose database was restored."
+                                + " If this device has made changes that the server lacks, they are kept: see sync().setAside()"),
+                log.stream()
+                        .map(entry -> entry.getLevel() + " " + entry.getMessage())
+                        .toList());
     }
 
     @Test
