@@ -2,11 +2,14 @@
 package org.crdt4j.spaces.client;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.threads.Waiters;
 
 /** One call of {@code sendAll}. The connection's queue owns it until all its parts are done. */
@@ -26,7 +29,7 @@ final class SendingOfAll {
 
     /** Returns the future for the application. Thread-safe. */
     CompletableFuture<Void> begin() {
-        post(this::lookAtOtherPrograms);
+        post(() -> after(client.otherPrograms.check(), this::readShelf));
         return result;
     }
 
@@ -50,26 +53,46 @@ final class SendingOfAll {
         client.callbacks.execute(() -> result.completeExceptionally(new SyncException(reason)));
     }
 
-    private void lookAtOtherPrograms() {
-        CompletableFuture<Void> checked = client.otherPrograms.check();
-        if (!checked.isDone()) { // a space may be in a long update
+    /* Goes on when the queues of some spaces have done their steps. */
+    private void after(CompletableFuture<Void> steps, Runnable next) {
+        if (!steps.isDone()) { // a space may be in a long update
             startTimer();
         }
-        var unused = checked.whenComplete((done, failure) -> {
+        var unused = steps.whenComplete((done, failure) -> {
             if (failure == null) {
-                post(this::send);
+                post(next);
             } else {
                 failOnDevice(failure.getCause() == null ? failure : failure.getCause());
             }
         });
     }
 
-    private void send() {
-        client.shelf.load(); // no notification tells that another program has discarded work
+    /* No notification tells that another program has discarded work. The reports have to show that before the future completes. */
+    private void readShelf() {
+        client.shelf.load();
+        List<CompletableFuture<Void>> reports = new ArrayList<>();
         for (Track track : client.tracks.active()) {
-            if (track.hasUnsent()
-                    || client.shelf.awaitsAccess(track.space)
-                    || !client.shelf.heldBack(track.space).isEmpty()) {
+            SyncReport report = track.report.get();
+            if (!hasSomethingToSend(track)
+                    && (report.status().hasUnsent()
+                            || report.setAside() != client.shelf.of(track.space).size())) {
+                CompletableFuture<Void> shown = new CompletableFuture<>();
+                track.queue.post(() -> shown.complete(null), () -> shown.complete(null));
+                reports.add(shown);
+            }
+        }
+        after(CompletableFuture.allOf(reports.toArray(CompletableFuture<?>[]::new)), this::send);
+    }
+
+    private boolean hasSomethingToSend(Track track) {
+        return track.hasUnsent()
+                || client.shelf.awaitsAccess(track.space)
+                || !client.shelf.heldBack(track.space).isEmpty();
+    }
+
+    private void send() {
+        for (Track track : client.tracks.active()) {
+            if (hasSomethingToSend(track)) {
                 Receipts.Receipt part = track.receipts.open();
                 track.receipts.list(part);
                 parts.put(track, part);
