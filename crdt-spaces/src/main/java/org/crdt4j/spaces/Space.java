@@ -27,6 +27,7 @@ import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.replica.TypeConflict;
+import org.crdt4j.spaces.client.Client;
 import org.crdt4j.spaces.history.SpaceHistory;
 import org.crdt4j.spaces.initial.Initializer;
 import org.crdt4j.spaces.loaded.Caller;
@@ -304,10 +305,15 @@ public final class Space extends RoutedObjects {
     }
 
     private <R> R use(Function<LoadedSpace, R> code) {
-        if (engine.client != null) {
-            engine.client.use(name);
+        Client client = engine.client;
+        if (client == null) {
+            return engine.spaces.use(name, code);
         }
-        return engine.spaces.use(name, code);
+        client.use(name);
+        return engine.spaces.use(name, loaded -> {
+            client.entered(name);
+            return code.apply(loaded);
+        });
     }
 
     @InternalApi

@@ -117,6 +117,11 @@ public final class Client {
         return new Track(this, space);
     }
 
+    /** Takes the news that the calling thread has got a loaded space, and may keep its lock for any time. */
+    public void entered(String space) {
+        trackAsItIs(space).queue.giveWay();
+    }
+
     /** Takes the news that a space has a local change. */
     public void edited(String space) {
         Track track = track(space);

@@ -36,19 +36,17 @@ final class Rounds {
         track.publish(obstacle == null && round != null ? round.delay() : obstacle, client.shelf.of(track.space));
     }
 
-    /**
-     * Begins the round of a space if one is due. It follows each step of the space's queue.
-     *
-     * @param needsTurn false if the round may have to wait for the application, and so must not keep other spaces from their turns
-     */
-    void proceed(Track track, boolean needsTurn) {
+    /** Begins the round of a space if one is due. It follows each step of the space's queue. */
+    void proceed(Track track) {
         while (track.round == null) {
             Requests requests = track.requests;
             if (!track.isDue || requests == null || track.isLeft || track.phase() instanceof Phase.Paused) {
                 turns.release(track);
                 return;
-            } else if (needsTurn && !turns.take(track)) {
+            } else if (!track.queue.hasGivenWay() && !turns.take(track)) {
                 return;
+            } else if (track.queue.hasGivenWay()) { // it may have done so just before it took the turn
+                turns.release(track);
             }
             Round round = new Round(client, track, requests);
             track.isDue = false;
@@ -57,9 +55,9 @@ final class Rounds {
         }
     }
 
-    /** Lets another space have the turn of one that may have to wait for the application. Its round goes on without a turn. */
+    /** Lets another space have the turn of one that may have to wait for the application. Its round goes on without a turn. Thread-safe. */
     void giveWay(Track track) {
-        turns.release(track);
+        turns.giveWay(track);
     }
 
     /**

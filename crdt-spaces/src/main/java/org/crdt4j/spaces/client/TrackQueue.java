@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.spaces.threads.Workers;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the steps of one space in order. A step may wait for the lock of that space, and no other space waits for it. Thread-safe. */
 final class TrackQueue {
@@ -17,6 +18,10 @@ final class TrackQueue {
 
     /* The queue owns this, so the steps that were added before closing still run. */
     private boolean isClosed;
+
+    /* This takes the present step out of the limit of the pool; null between steps. */
+    private volatile @Nullable Runnable exemption;
+    private volatile boolean hasGivenWay;
 
     TrackQueue(Track track) {
         this.track = track;
@@ -34,24 +39,42 @@ final class TrackQueue {
         queue.execute(() -> {
             if (isClosed) {
                 otherwise.run();
-            } else if (client.spaces.isInUse(
-                    track.space)) { // a wait for a long update uses up neither the turns nor the threads
-                client.rounds.giveWay(track);
-                ApplicationCode.run(() -> run(step, false));
             } else {
-                run(step, true);
+                run(step);
             }
         });
     }
 
-    private void run(Runnable step, boolean needsTurn) {
+    private void run(Runnable step) {
+        hasGivenWay = false;
+        exemption = Workers.exemptionOfCurrentTask();
         try {
+            if (client.spaces.isInUse(track.space)) { // a use that begins later makes that call itself
+                giveWay();
+            }
             step.run();
-            client.rounds.proceed(track, needsTurn);
+            client.rounds.proceed(track);
         } catch (RuntimeException | Error failure) {
             client.post(() -> client.failed(failure));
             client.rounds.disconnected(track, null); // at once, so that the rest of an answer is ignored
+        } finally {
+            exemption = null;
         }
+    }
+
+    /** Takes the news that the space is in use. The present step may have to wait for that, so it gives its thread and its turn to others. */
+    void giveWay() {
+        Runnable present = exemption;
+        if (present != null) {
+            hasGivenWay = true;
+            client.rounds.giveWay(track);
+            present.run();
+        }
+    }
+
+    /** Whether the present step may have to wait for the application. */
+    boolean hasGivenWay() {
+        return hasGivenWay;
     }
 
     /** Runs a step on the calling thread, after those that were added before, and returns its result. */

@@ -29,18 +29,30 @@ final class Turns {
         return holders.contains(track);
     }
 
+    /** Ends the turn of a space. If it is waiting for one, its queue is woken to ask again. */
+    void giveWay(Track track) {
+        if (remove(track)) {
+            track.post(() -> {});
+        }
+    }
+
     /** Ends the turn of a space, or its wait for one. */
     void release(Track track) {
+        boolean unused = remove(track);
+    }
+
+    /* Returns whether the space was waiting. */
+    private boolean remove(Track track) {
         Track next;
         synchronized (this) {
-            waiting.remove(track);
             if (!holders.remove(track) || waiting.isEmpty()) {
-                return;
+                return waiting.remove(track);
             }
             next = waiting.iterator().next();
             waiting.remove(next);
             holders.add(next);
         }
         next.post(() -> {});
+        return false;
     }
 }

@@ -134,6 +134,18 @@ public final class Workers implements Executor {
         return Thread.currentThread() instanceof Worker worker && worker.counts ? worker.uncounted(code) : code.get();
     }
 
+    /**
+     * Returns an action with which any thread can take the current task out of the limit of its pool, because that task may have to wait for code
+     * of the application on another thread. The action does nothing once the task has ended.
+     */
+    public static Runnable exemptionOfCurrentTask() {
+        if (Thread.currentThread() instanceof Worker worker) {
+            long task = worker.taskNumber;
+            return () -> worker.exempt(task);
+        }
+        return () -> {};
+    }
+
     /** Lets each thread end as soon as there is no task for it. None is interrupted, since that would break its connection to a database. */
     public void close() {
         lock.lock();
@@ -173,8 +185,11 @@ public final class Workers implements Executor {
         /* Whether this is the thread that is on its way. It is used under the lock. */
         boolean isCalled = true;
 
-        /* Whether this thread is among the running ones. No other thread uses it. */
-        boolean counts;
+        /* Whether this thread is among the running ones. It is written under the lock. */
+        volatile boolean counts;
+
+        /* Only this thread writes it, under the lock. */
+        long taskNumber;
 
         Worker() {
             super(name);
@@ -213,6 +228,7 @@ public final class Workers implements Executor {
                 }
                 running++;
                 counts = true;
+                taskNumber++;
                 task = tasks.remove();
                 needsNewThread = callThread();
             } finally {
@@ -258,6 +274,20 @@ public final class Workers implements Executor {
                 idle.removeLastOccurrence(this);
             }
             return isCalled;
+        }
+
+        void exempt(long task) {
+            boolean needsNewThread = false;
+            lock.lock();
+            try {
+                if (taskNumber == task && counts) {
+                    stopCounting();
+                    needsNewThread = callThread();
+                }
+            } finally {
+                lock.unlock();
+            }
+            startThreadIf(needsNewThread);
         }
 
         <R> R uncounted(Supplier<R> code) {

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.faults.Line;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -72,6 +73,22 @@ final class SpaceQueuesTest {
             assertEquals(11, ann.synced(name).counter("rows").value());
             assertEquals(11, server.space(name).counter("rows").value());
         }
+    }
+
+    @Test
+    void updatesThatBeginDuringAStepOfTheirSpaceStopNoOtherSpace() {
+        ann.synced("first");
+        for (int number = 0; number <= Frame.WINDOW; number++) {
+            Line.Held step = ann.line().holdBefore("mark"); // the first round of a space looks for its cursor
+            Space report = ann.space("report " + number);
+            var unused = report.sync();
+            step.awaitArrival();
+            beginLongUpdate(report);
+            step.resume();
+        }
+        Space chat = ann.space("chat");
+        done(chat.sync().confirm(() -> chat.counter("messages").increment()));
+        assertEquals(1, server.space("chat").counter("messages").value());
     }
 
     @Test
