@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.crdt4j.faults.Line;
@@ -31,6 +32,22 @@ public record Stepped(Spaces spaces) {
         long start = System.nanoTime();
         Line.until(() -> System.nanoTime() - start > 2_000_000);
         spaces.engine.spaces.cache.trim();
+    }
+
+    /** Lets the loaded spaces delete what has expired and forget old removals, as the timer of spaces with threads does. */
+    public void maintain() {
+        var cache = spaces.engine.spaces.cache;
+        for (var listed : List.copyOf(cache.values())) {
+            var loaded = listed.isStale() ? null : cache.acquireIfLoaded(listed.name());
+            if (loaded != null) {
+                try {
+                    loaded.expire();
+                    loaded.replica().trim();
+                } finally {
+                    cache.releaseUnused(loaded);
+                }
+            }
+        }
     }
 
     public void snapshot(String space) {
