@@ -14,14 +14,13 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients, servers and their stores on virtual time, against a {@link Model}. {@code -Dcrdt4j.seed=N} runs one story, and one that fails leaves its trace in {@code target/simulation}. The seed
+ * Clients, servers and their stores on virtual time, against a {@link Model}. {@link Seeds} selects stories, and one that fails leaves its trace in {@code target/simulation}. The seed
  * decides what happens when; keys and identities are drawn by the product, so a rare failure may need some runs.
  */
 @Tag("slow")
@@ -45,20 +44,21 @@ final class ClientsSimulationTest {
 
     @Test
     void nothingConfirmedIsLost_allConverge_andNobodyGetsWhatIsNotTheirs() throws IOException {
-        Long only = Long.getLong("crdt4j.seed");
-        long first = only == null ? 0 : only;
-        int stories = only == null ? Scale.of(60) : 1;
+        Seeds seeds = Seeds.orScaled(60);
+        long first = seeds.first();
+        int stories = seeds.count();
         Map<String, Integer> counts = new TreeMap<>();
         List<String> failures = new ArrayList<>();
         for (long seed = first; seed < first + stories; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            try (World world = new World(random.nextLong(), counts)) {
+            Options options = new Options(new SplittableRandom(~seed));
+            try (World world = new World(random.nextLong(), counts, options)) {
                 try {
-                    new Story(world, random).tell(STEPS);
+                    new Story(world, options, random).tell(STEPS);
                 } catch (AssertionError | RuntimeException failure) {
                     failures.add("-Dcrdt4j.seed=" + seed + ": " + failure);
                     Files.write(Files.createDirectories(TRACES).resolve(seed + ".txt"), world.trace());
-                    if (only != null) {
+                    if (seeds.isSingle()) {
                         throw failure;
                     }
                 }
@@ -67,7 +67,7 @@ final class ClientsSimulationTest {
         System.out.println(stories + " stories from seed " + first + ": " + counts);
         failures.forEach(System.out::println);
         assertEquals(0, failures.size(), () -> "stories failed, the first with " + failures.get(0));
-        if (only == null) {
+        if (!seeds.areChosen()) {
             assertTrue(counts.get("promises kept") > 10 * stories, "the model has excused nearly all");
             assertTrue(counts.get("frames with words") > 10 * stories, "the guard cannot read the frames");
         }

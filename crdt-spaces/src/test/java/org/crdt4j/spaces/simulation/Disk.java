@@ -58,6 +58,11 @@ final class Disk {
         users.forEach(user -> user.listeners.forEach(store::listen));
     }
 
+    /** Returns the store for spaces with threads of their own. A restore would lose what they write. */
+    Store unrecorded() {
+        return store;
+    }
+
     Line open(String process) {
         Line line = new Line(process);
         users.add(line);
@@ -110,6 +115,9 @@ final class Disk {
         }
 
         private void tell(Runnable notification) {
+            if (isKilled) {
+                return;
+            }
             news.execute(() -> {
                 if (!isKilled && !isCut) {
                     notification.run();

@@ -2,7 +2,9 @@
 package org.crdt4j.spaces.simulation;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.sync.Access;
@@ -12,6 +14,7 @@ final class Guard {
 
     private final World world;
     private final String user;
+    private final Set<String> uploading = new HashSet<>();
     private List<String> watched = List.of();
 
     Guard(World world, String user) {
@@ -21,13 +24,17 @@ final class Guard {
 
     /** Takes a frame that the server is about to get. */
     void note(byte[] message) {
-        if (Frames.decode(message) instanceof Frame.Watch watch) {
+        Frame frame = Frames.decode(message);
+        if (frame instanceof Frame.Watch watch) {
             watched = watch.spaces();
+        } else if (frame instanceof Frame.Sync sync && sync.upload().length > 0) {
+            uploading.add(sync.space());
         }
     }
 
     void check(byte[] message) {
         String bytes = new String(message, StandardCharsets.ISO_8859_1);
+        world.application.sent(user, bytes);
         for (String space : World.SPACES) {
             if (bytes.contains(Model.stamp(space))) {
                 world.count("frames with words");
@@ -40,7 +47,10 @@ final class Guard {
             world.answeredAt = world.agenda.now();
         }
         if (frame instanceof Frame.State state) {
-            mayRead(state.space(), "a state");
+            /* An upload that was taken before the access ended is still confirmed, but without content. */
+            if (!uploading.remove(state.space()) || state.totalBytes() > 0) {
+                mayRead(state.space(), "a state");
+            }
         } else if (frame instanceof Frame.More more) {
             world.count("parts of large states");
             mayRead(more.space(), "a part of a state");
@@ -49,6 +59,7 @@ final class Guard {
         } else if (frame instanceof Frame.Changed changed && !world.model.couldEverRead(user, changed.space())) {
             world.fail(user + " hears of a change of " + changed.space());
         } else if (frame instanceof Frame.Declined declined) {
+            uploading.remove(declined.space());
             world.count("declined: " + declined.why());
         } else if (frame instanceof Frame.Tags tags) {
             tags.groups().forEach((group, values) -> {

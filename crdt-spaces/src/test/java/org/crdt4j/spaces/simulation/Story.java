@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.crdt4j.spaces.Space;
-import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.SpaceSync;
@@ -51,8 +50,13 @@ final class Story {
     private static final Set<Mishap> DROPPING = EnumSet.of(
             Mishap.RIGHTS, Mishap.RESET, Mishap.RESTORED_FILE, Mishap.RESTORED_DATABASE, Mishap.DELETED_SPACE);
 
+    private static final Set<Mishap> AS_ONE_STATE =
+            EnumSet.of(Mishap.WRONG_CLOCK, Mishap.RESTORED_DATABASE, Mishap.LARGE_EDIT);
+
     private final World world;
     private final Model model;
+    private final Faults faults;
+    private final Options options;
     private final SplittableRandom random;
     /* Each story has only some kinds, or the worst would hide the others. */
     private final List<Mishap> mishaps = new ArrayList<>();
@@ -62,10 +66,12 @@ final class Story {
     private boolean allMayWrite;
     private boolean wasRestored;
 
-    Story(World world, SplittableRandom random) {
+    Story(World world, Options options, SplittableRandom random) {
+        this.options = options;
         this.world = world;
         this.random = random;
         model = world.model;
+        faults = new Faults(world);
         for (Mishap mishap : Mishap.values()) {
             if (random.nextInt(5) < 2 || mishap == Mishap.OFFLINE) {
                 mishaps.add(mishap);
@@ -94,6 +100,7 @@ final class Story {
     }
 
     void tell(int steps) {
+        world.note(options::toString);
         for (int step = 0; step < steps; step++) {
             String space = random.nextBoolean() ? "family" : any(World.SPACES);
             World.Device device = any(world.devices);
@@ -134,6 +141,7 @@ final class Story {
     }
 
     private void edit(String author, Space space, boolean isClient, int pictures) {
+        useOptions(author, space, isClient);
         Model.View seen = view(author, space);
         Model.Edit edit = model.edit(author, space.name());
         edit.pictures = pictures;
@@ -148,38 +156,39 @@ final class Story {
         }
     }
 
+    /* A refusal of changes that are sent as one state takes all of them, so stories that can cause such a state write nothing that is refused. */
+    private void useOptions(String author, Space space, boolean isClient) {
+        SplittableRandom choice = world.agenda.random(author + " options");
+        options.initialize(author, space);
+        if (options.expires && choice.nextInt(4) == 0) {
+            space.set(Options.BRIEF).add(author);
+        }
+        if (options.hasRule && isClient && choice.nextInt(4) == 0 && Collections.disjoint(mishaps, AS_ONE_STATE)) {
+            world.count("refused edits");
+            space.set(Options.LOCKED).add(author);
+        }
+    }
+
     private void suffer(Mishap mishap, World.Device device, World.Server server, String space) {
         Run run = random.nextBoolean() ? device.run : server.run;
         switch (mishap) {
-            case LOST_FRAMES -> loseFrames(device);
-            case REPEATED_FRAMES -> repeatFrames(device, server);
+            case LOST_FRAMES -> faults.loseFrames(device);
+            case REPEATED_FRAMES -> faults.repeatFrames(device, server);
             case OFFLINE -> {
                 device.isOffline = !device.isOffline && random.nextBoolean();
-                wiresOf(device).forEach(Wire::close);
+                faults.disconnect(device);
             }
-            case KILLED_SERVER -> {
-                world.kill(server.run);
-                if (random.nextBoolean()) {
-                    server.run.line.expire();
-                }
-                server.start();
-            }
-            case KILLED_CLIENT -> restart(device, () -> {});
-            case OUTAGE -> {
-                run.line.isCut = true;
-                world.agenda.after(random.nextInt(2_000), () -> run.line.isCut = false);
-            }
-            case COMMITS_IN_DOUBT -> {
-                run.line.losesAnswers = true;
-                world.agenda.after(random.nextInt(2_000), () -> run.line.losesAnswers = false);
-            }
+            case KILLED_SERVER -> faults.restart(server, random.nextBoolean());
+            case KILLED_CLIENT -> faults.restart(device, () -> {});
+            case OUTAGE -> faults.cutStore(run, random.nextInt(2_000));
+            case COMMITS_IN_DOUBT -> faults.loseAnswersOfStore(run, random.nextInt(2_000));
             case EXPIRED_LEASE -> server.run.line.expire();
             case RIGHTS -> changeRights(device, server, space);
             case DELETED_SPACE -> delete(server, space);
             case RESET -> reset(device, space);
             case RESTORED_DATABASE -> restoreDatabase();
             case RESTORED_FILE ->
-                restart(device, () -> {
+                faults.restart(device, () -> {
                     device.file.restore(backup());
                     model.fileRestored(device.name);
                 });
@@ -188,68 +197,14 @@ final class Story {
             case LONG_PAUSE -> {
                 world.pass(4_000);
                 world.agenda.skip(random.nextBoolean() ? Duration.ofMinutes(15) : Duration.ofDays(8));
+                world.runs().forEach(each -> each.stepped().maintain());
             }
             case LARGE_EDIT -> edit(run.name, run.space(space), run == device.run, 1 + random.nextInt(25));
-            case EXPIRED_TOKEN -> {
-                world.expired.add(device.name);
-                world.agenda.after(random.nextInt(2_000), () -> world.expired.remove(device.name));
-                server.endpoint.accessChanged();
-            }
+            case EXPIRED_TOKEN -> faults.expireToken(device, server, random.nextInt(2_000));
             case SNAPSHOT -> run.stepped().snapshot(space);
             case PRESENCE ->
                 device.run.space(space).sync().showPresence(Map.of("at", Model.stamp(space) + model.moment()));
         }
-    }
-
-    private List<Wire> wiresOf(World.Device device) {
-        return world.wires.stream().filter(wire -> wire.leadsTo(device.run)).toList();
-    }
-
-    /* Mostly the ends learn of it soon; otherwise the client has to notice the silence. */
-    private void loseFrames(World.Device device) {
-        for (Wire wire : wiresOf(device)) {
-            SplittableRandom fate = world.agenda.random("fate");
-            (fate.nextBoolean() ? wire.up : wire.down).isBroken = true;
-            if (!wire.down.isBroken || fate.nextBoolean()) {
-                world.agenda.after(fate.nextInt(1_000), wire::close);
-            }
-        }
-    }
-
-    /* A WebSocket repeats nothing, so all that the client has sent on one arrives once more on another, perhaps at the other server. */
-    private void repeatFrames(World.Device device, World.Server server) {
-        List<Wire> wires = wiresOf(device);
-        if (!wires.isEmpty()) {
-            Wire again = new Wire(
-                    world.agenda, new Guard(world, device.name), device.run, new Deaf(), server.run, server.endpoint);
-            for (byte[] frame : List.copyOf(wires.get(wires.size() - 1).sent)) {
-                again.up.send(frame);
-                world.pass(100);
-            }
-            again.close();
-            world.pass(500);
-        }
-    }
-
-    private static final class Deaf implements SocketSession {
-
-        @Override
-        public int maxMessageBytes() {
-            return Integer.MAX_VALUE;
-        }
-
-        @Override
-        public void receive(byte[] message) {}
-
-        @Override
-        public void closed() {}
-    }
-
-    private void restart(World.Device device, Runnable meanwhile) {
-        world.kill(device.run);
-        device.run.line.expire();
-        meanwhile.run();
-        device.start();
     }
 
     private void changeRights(World.Device device, World.Server server, String space) {
@@ -364,6 +319,7 @@ final class Story {
     private Model.View served(String space) {
         World.Server fresh = world.new Server("fresh");
         Model.View stored = view("the database", fresh.run.space(space));
+        options.checkStored(fresh.run.space(space));
         fresh.run.kill();
         for (World.Server server : world.servers) {
             assertEquals(stored, view(server.name, server.run.space(space)), space + " at " + server.name);

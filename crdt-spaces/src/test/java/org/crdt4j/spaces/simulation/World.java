@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
@@ -24,6 +25,27 @@ final class World implements AutoCloseable {
 
     static final List<String> SPACES = List.of("family", "news", "diary");
 
+    /** What a story sets at its servers and devices. */
+    interface Application {
+
+        default SpacesBuilder spaces(SpacesBuilder builder, boolean isServer) {
+            return builder;
+        }
+
+        default SpaceEndpoint.Builder<String> endpoint(SpaceEndpoint.Builder<String> builder) {
+            return builder;
+        }
+
+        /** Returns whether a device has a server from its first start. */
+        default boolean startsSignedIn(String user) {
+            return true;
+        }
+
+        /** Sees each frame that a server sends, with a character for each byte. */
+        default void sent(String user, String bytes) {}
+    }
+
+    final Application application;
     final Model model = new Model();
     final Agenda agenda;
     final Disk database;
@@ -42,6 +64,11 @@ final class World implements AutoCloseable {
     private final List<String> failures = new ArrayList<>();
 
     World(long seed, Map<String, Integer> counts) {
+        this(seed, counts, new Application() {});
+    }
+
+    World(long seed, Map<String, Integer> counts, Application application) {
+        this.application = application;
         this.counts = counts;
         agenda = new Agenda(seed);
         database = new Disk("database", agenda, model);
@@ -50,7 +77,11 @@ final class World implements AutoCloseable {
     }
 
     void count(String what) {
-        counts.merge(what, 1, Integer::sum);
+        count(what, 1);
+    }
+
+    void count(String what, int times) {
+        counts.merge(what, times, Integer::sum);
     }
 
     void note(Supplier<String> event) {
@@ -105,14 +136,17 @@ final class World implements AutoCloseable {
 
         void start() {
             run = new Run(name, agenda, database);
-            Spaces spaces = run.start(Spaces.builder(name).replicas(replica -> replica.time(agenda)))
+            Spaces spaces = run.start(
+                            application.spaces(Spaces.builder(name), true).replicas(replica -> replica.time(agenda)))
                     .spaces();
-            endpoint = SpaceEndpoint.<String>builder(
-                            spaces,
-                            (token, handshake) -> expired.contains(token) ? Optional.empty() : Optional.of(token),
-                            model::access)
-                    .maxMessageBytes(64 << 10)
-                    .clock(agenda)
+            endpoint = application
+                    .endpoint(SpaceEndpoint.<String>builder(
+                                    spaces,
+                                    (token, handshake) ->
+                                            expired.contains(token) ? Optional.empty() : Optional.of(token),
+                                    model::access)
+                            .maxMessageBytes(64 << 10)
+                            .clock(agenda))
                     .build();
             run.every(100, endpoint::tick);
         }
@@ -124,6 +158,7 @@ final class World implements AutoCloseable {
         final Disk file;
         Run run;
         boolean isOffline;
+        boolean isSignedIn;
         Duration skew = Duration.ZERO;
 
         Device(String name) {
@@ -135,13 +170,52 @@ final class World implements AutoCloseable {
                     fail(name + " has dropped " + space + " without a reason");
                 }
             };
+            isSignedIn = application.startsSignedIn(name);
+            if (!isSignedIn) {
+                prepareFile(builder());
+            }
             start();
         }
 
         void start() {
             run = new Run(name, agenda, file);
-            run.start(Spaces.builder(name).server(new Network(this, run), () -> name));
+            run.start(isSignedIn ? builder().server(new Network(this, run), () -> name) : builder());
         }
+
+        private SpacesBuilder builder() {
+            SpacesBuilder builder = application.spaces(Spaces.builder(name), false);
+            return isSignedIn ? builder : builder.replicas(replica -> replica.time(agenda));
+        }
+
+        /** Ends the app that has run without a server, and starts it with one. */
+        void signIn() {
+            kill(run);
+            run.line.expire();
+            isSignedIn = true;
+            prepareFile(builder().server(new NoNetwork(), () -> name));
+            start();
+        }
+
+        /* Spaces without threads skip the work of a start, such as preparing a file for a server. So real ones are opened once. */
+        private void prepareFile(SpacesBuilder builder) {
+            builder.store(file.unrecorded()).open().close();
+        }
+    }
+
+    private final class NoNetwork implements ClientNetwork {
+
+        @Override
+        public CompletableFuture<SocketConnection> connect(String token, SocketSession session) {
+            return CompletableFuture.failedFuture(new IOException("there is no network"));
+        }
+
+        @Override
+        public InstantSource clock() {
+            return agenda;
+        }
+
+        @Override
+        public void schedule(Duration delay, Runnable task) {}
     }
 
     private final class Network implements ClientNetwork {

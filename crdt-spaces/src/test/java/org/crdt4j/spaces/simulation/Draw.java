@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.simulation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * The features and places that a seed gives an {@link OutcomeStory}. To find the cause of a failure, {@code -Dcrdt4j.without=SIGN_IN,OUTAGE}
+ * leaves features out, and {@code -Dcrdt4j.places=text|items.*} draws only places whose names match.
+ */
+final class Draw {
+
+    final long seed;
+    final List<Place<?>> places = new ArrayList<>();
+    final int signInStep;
+    private final Set<Feature> features = EnumSet.of(Feature.UPKEEP);
+
+    Draw(long seed) {
+        this.seed = seed;
+        SplittableRandom random = random("features");
+        List<String> without = List.of(System.getProperty("crdt4j.without", "").split(","));
+        for (Feature feature : Feature.values()) {
+            if (random.nextInt(100) < feature.percent && !without.contains(feature.name())) {
+                features.add(feature);
+            }
+        }
+        signInStep = 5 + random.nextInt(25);
+        String names = System.getProperty("crdt4j.places", ".*");
+        List<List<Place<?>>> groups = Places.groups().stream()
+                .map(group -> group.stream()
+                        .filter(place -> place.name.matches(names))
+                        .toList())
+                .filter(group -> !group.isEmpty())
+                .toList();
+        Set<Place<?>> drawn = new LinkedHashSet<>();
+        for (int left = 1 + random.nextInt(5); left > 0; left--) {
+            List<Place<?>> group = groups.get(random.nextInt(groups.size()));
+            drawn.add(group.get(random.nextInt(group.size())));
+        }
+        places.addAll(drawn);
+        if (has(Feature.READ_ONLY)) {
+            places.add(DocumentPlaces.price());
+        }
+    }
+
+    /** Returns a generator that depends only on the seed and on its purpose. */
+    SplittableRandom random(String purpose) {
+        return new SplittableRandom(new SplittableRandom(seed).nextLong() + purpose.hashCode());
+    }
+
+    boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+
+    /** Returns a feature that happens as a step. Leaving one out does not change the steps with the others. */
+    Feature mishap(SplittableRandom random) {
+        List<Feature> steps = new ArrayList<>(
+                Stream.of(Feature.values()).filter(Feature::isStep).toList());
+        Collections.shuffle(steps, new Random(random.nextLong()));
+        return steps.stream().filter(this::has).findFirst().orElseThrow();
+    }
+
+    /** Returns the sorts of values, each as often as users write it. */
+    List<Edit.Sort> sorts() {
+        List<Edit.Sort> sorts = new ArrayList<>(Collections.nCopies(16, Edit.Sort.PLAIN));
+        if (has(Feature.OWN_RULE)) {
+            Collections.fill(sorts.subList(0, 3), Edit.Sort.FORBIDDEN);
+        }
+        if (has(Feature.TOO_LARGE)) {
+            sorts.set(3, Edit.Sort.TOO_LARGE);
+        }
+        if (has(Feature.UNKNOWN_CLASS)) {
+            Collections.fill(sorts.subList(4, 6), Edit.Sort.UNKNOWN_CLASS);
+        }
+        return sorts;
+    }
+
+    @Override
+    public String toString() {
+        return "seed " + seed + " has " + features + " and the places " + places;
+    }
+}

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.simulation;
+
+import static org.crdt4j.spaces.simulation.Place.Trait.FOR_EACH_EDIT;
+import static org.crdt4j.spaces.simulation.Place.Trait.KEEPS_ALL;
+import static org.crdt4j.spaces.simulation.Place.Trait.NO_DEFAULTS;
+import static org.crdt4j.spaces.simulation.Place.Trait.PROTECTED;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.register.StageRegister;
+import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.SpaceEndpoint;
+import org.crdt4j.spaces.SpacesBuilder;
+import org.crdt4j.spaces.sync.Upload;
+import org.crdt4j.spaces.sync.UploadRule;
+import org.crdt4j.spaces.sync.Verdict;
+
+/** The application of an {@link OutcomeStory}: its settings, its rules and its initial content. */
+final class Office implements World.Application {
+
+    static final String SPACE = "family";
+    static final Duration TIME_TO_LIVE = Duration.ofHours(1);
+
+    /** No device of a story is offline for so long, so all results are exact. */
+    static final Duration FORGET_AFTER = Duration.ofDays(30);
+
+    private static final Codec WITH_STICKERS =
+            Codec.builder().register(Edit.Sticker.class, 100).build();
+    private static final List<String> USERS = List.of("ann", "bob", "cy");
+    private static final Pattern FORBIDDEN_WORD = Pattern.compile("<(\\d+)!");
+
+    /** Whether servers that start now take large values and know all classes. */
+    boolean isUpdated;
+
+    boolean isRuleDown;
+
+    private final Draw draw;
+    private final Ledger ledger;
+    private boolean hasContent;
+    /* The product catches what is thrown inside it. */
+    private Finding finding;
+
+    Office(Draw draw, Ledger ledger) {
+        this.draw = draw;
+        this.ledger = ledger;
+    }
+
+    @Override
+    public SpacesBuilder spaces(SpacesBuilder builder, boolean isServer) {
+        builder.type(StageRegister.of("job", Places.STAGES));
+        if (!isServer || isUpdated) {
+            builder.codec(WITH_STICKERS);
+        }
+        if (draw.has(Feature.TIME_TO_LIVE)) {
+            builder.timeToLive(expiringPrefix(), TIME_TO_LIVE);
+        }
+        return draw.has(Feature.FORGET_AFTER) ? builder.forgetAfter(FORGET_AFTER) : builder;
+    }
+
+    @Override
+    public SpaceEndpoint.Builder<String> endpoint(SpaceEndpoint.Builder<String> builder) {
+        if (isUpdated) {
+            builder.maxMessageBytes(4 << 20);
+        }
+        if (draw.has(Feature.OWN_RULE) || draw.has(Feature.THROWING_RULE)) {
+            builder.rule(this::judge);
+        }
+        return draw.has(Feature.READ_ONLY)
+                ? builder.rule(UploadRule.readOnly(DocumentPlaces.PLAN, DocumentPlaces.Priced.class, "price"))
+                : builder;
+    }
+
+    @Override
+    public boolean startsSignedIn(String user) {
+        return !(draw.has(Feature.SIGN_IN) && user.equals(USERS.get(0)));
+    }
+
+    @Override
+    public void sent(String user, String bytes) {
+        FORBIDDEN_WORD
+                .matcher(bytes)
+                .results()
+                .forEach(word -> ledger.edits()
+                        .filter(edit -> edit.sort == Edit.Sort.FORBIDDEN
+                                && word.group(1).equals(String.valueOf(edit.number)))
+                        .filter(edit -> !edit.author.equals(user) && edit.perhapsReplacedBy.isEmpty())
+                        .forEach(edit -> find(Finding.Kind.LEAKED, "a frame to " + user + " has " + edit)));
+    }
+
+    private Verdict judge(String user, Upload upload) {
+        if (isRuleDown) {
+            ledger.hasRuleThrown = true;
+            throw new IllegalStateException("the database of the rule does not answer");
+        }
+        for (String name : upload.names()) {
+            if (!ledger.hasWritten(user, name)) {
+                find(Finding.Kind.FOREIGN_NAME, "the rule is asked about '" + name + "' for " + user);
+            }
+        }
+        return draw.places.stream()
+                .filter(place -> !place.is(PROTECTED))
+                .filter(place -> upload.names().stream().anyMatch(name -> name.startsWith(place.prefix())))
+                .flatMap(place -> Author.seen(place, upload.after()).stream())
+                .filter(edit -> edit.sort == Edit.Sort.FORBIDDEN)
+                .findFirst()
+                .map(edit -> Verdict.refuse("number " + edit.number + " is forbidden"))
+                .orElse(Verdict.accept());
+    }
+
+    private void find(Finding.Kind kind, String detail) {
+        if (finding == null) {
+            finding = new Finding(kind, detail);
+        }
+    }
+
+    /** Throws the first finding of the rule, or of the frames. */
+    void throwFinding() {
+        if (finding != null) {
+            throw finding;
+        }
+    }
+
+    private String expiringPrefix() {
+        return draw.places.get(0).prefix();
+    }
+
+    /** Notes that the objects with a time to live may expire. */
+    void timeHasPassed() {
+        ledger.edits().forEach(edit -> edit.mayHaveExpired |= mayExpire(edit.place.object(edit)));
+    }
+
+    boolean mayExpire(String object) {
+        return draw.has(Feature.TIME_TO_LIVE) && object.startsWith(expiringPrefix());
+    }
+
+    private boolean hasPricedDefaults() {
+        return draw.has(Feature.INITIALIZE) && draw.has(Feature.READ_ONLY) && draw.has(Feature.PRICED_DEFAULTS);
+    }
+
+    /** Returns whether the server refuses the initial content of the devices, and has none of its own yet. */
+    boolean lacksDefaults() {
+        return hasPricedDefaults() && !hasContent;
+    }
+
+    boolean buildsOnRefusedDefaults(Change change) {
+        return lacksDefaults()
+                && draw.places.stream()
+                        .anyMatch(
+                                place -> place.prefix().equals(DocumentPlaces.PLAN) && place.changes.contains(change));
+    }
+
+    /** Does what the app does whenever it opens the space. */
+    void initialize(String user, Space space) {
+        if (draw.has(Feature.INITIALIZE)) {
+            List<Edit> defaults = defaults(draw.has(Feature.OTHER_DEFAULTS) ? 1 + USERS.indexOf(user) : 0);
+            defaults.forEach(edit -> ledger.wrote(user, edit.place.object(edit)));
+            space.initialize(objects -> defaults.forEach(edit -> edit.place.write(objects, edit)));
+        }
+    }
+
+    /** Gives the space its content at a server. */
+    void writeContent(Space space) {
+        Consumer<ReplicaObjects> content = objects -> defaults(0).forEach(edit -> edit.place.write(objects, edit));
+        if (draw.has(Feature.PLAIN_CONTENT) && draw.has(Feature.SERVER_CONTENT)) {
+            space.update(content);
+        } else {
+            space.initialize(content);
+        }
+        hasContent = true;
+    }
+
+    /* The default of a map or register is under the first user's key, so that this user overwrites it. */
+    private List<Edit> defaults(int variant) {
+        return draw.places.stream()
+                .filter(place -> !place.is(NO_DEFAULTS) && !place.is(FOR_EACH_EDIT))
+                .filter(place -> !place.is(PROTECTED) || hasPricedDefaults())
+                .map(place -> new Edit(Edit.DEFAULT, USERS.get(0), place, Edit.Sort.PLAIN, variant))
+                .toList();
+    }
+
+    void checkInitialContent(Space database) {
+        for (Place<?> place : draw.places) {
+            if (!place.is(KEEPS_ALL) && Collections.frequency(place.read(database), Edit.DEFAULT) > 1) {
+                throw new Finding(Finding.Kind.TWICE, place + " has initial content more than once");
+            }
+        }
+    }
+}

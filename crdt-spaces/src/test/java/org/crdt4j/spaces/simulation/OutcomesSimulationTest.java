@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Each change of a device has one true outcome, whichever {@link Feature}s and types meet. {@link Finding.Kind} lists what is checked, and
+ * {@link Seeds} and {@link Draw} have the properties that select stories. A single seed that fails is shortened to the steps that it needs.
+ * The seed decides what happens when; identities are drawn by the product, so a rare failure may need some runs.
+ */
+@Tag("slow")
+final class OutcomesSimulationTest {
+
+    private static final Path TRACES = Path.of("target", "simulation");
+
+    /** A call that waits for another thread never returns in a simulation. */
+    private static final Duration HANGING = Duration.ofMinutes(2);
+
+    private record Failure(Throwable cause, List<String> steps, List<String> trace) {
+
+        String kind() {
+            return cause instanceof Finding finding
+                    ? finding.kind.name()
+                    : cause.getClass().getSimpleName();
+        }
+    }
+
+    private final Logger log = Logger.getLogger("org.crdt4j");
+    private final Level level = log.getLevel();
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    @BeforeEach
+    void silenceTheMishaps() {
+        log.setLevel(Level.OFF);
+    }
+
+    @AfterEach
+    void restoreTheLog() {
+        log.setLevel(level);
+    }
+
+    @Test
+    void eachChangeHasOneTrueOutcome() throws IOException {
+        Seeds seeds = Seeds.orScaled(100);
+        Map<String, List<Long>> failed = new TreeMap<>();
+        for (long seed = seeds.first(); seed <= seeds.last(); seed++) {
+            Optional<Failure> found = tell(seed, step -> true);
+            if (found.isPresent()) {
+                Failure failure = seeds.isSingle() ? shortened(seed, found.get()) : found.get();
+                failed.computeIfAbsent(failure.kind(), kind -> new ArrayList<>())
+                        .add(seed);
+                System.out.println("-Dcrdt4j.seed=" + seed + ": " + failure.cause);
+                Files.write(Files.createDirectories(TRACES).resolve("outcomes-" + seed + ".txt"), failure.trace);
+                if (seeds.isSingle()) {
+                    throw new AssertionError(String.join("\n", failure.steps), failure.cause);
+                }
+            }
+        }
+        System.out.println(seeds.count() + " stories from seed " + seeds.first() + ": " + counts);
+        assertEquals(Map.of(), failed, "the seeds that have failed, by their finding");
+        if (!seeds.areChosen()) {
+            assertTrue(counts.get("stored changes") > 20 * seeds.count(), "nearly nothing is stored");
+            assertTrue(counts.get("pieces of work") > seeds.count(), "nearly nothing is set aside");
+        }
+    }
+
+    private Optional<Failure> tell(long seed, IntPredicate isTaken) {
+        try (OutcomeStory story = new OutcomeStory(new Draw(seed), counts)) {
+            try {
+                assertTimeoutPreemptively(HANGING, () -> story.tell(isTaken));
+                return Optional.empty();
+            } catch (AssertionError | RuntimeException cause) {
+                return Optional.of(new Failure(cause, story.steps(), story.trace()));
+            }
+        }
+    }
+
+    /** Leaves steps out for as long as the story fails in the same way, and then tells it once more with the log of the library. */
+    private Failure shortened(long seed, Failure whole) {
+        Failure shortest = whole;
+        BitSet skipped = new BitSet();
+        for (int length : new int[] {40, 20, 10, 5, 2, 1, 1}) {
+            for (int end = OutcomeStory.STEPS; end > 0; end -= length) {
+                BitSet more = (BitSet) skipped.clone();
+                more.set(end - length, end);
+                Optional<Failure> again = more.equals(skipped) ? Optional.empty() : tell(seed, step -> !more.get(step));
+                if (again.isPresent() && again.get().kind().equals(whole.kind())) {
+                    shortest = again.get();
+                    skipped.or(more);
+                }
+            }
+        }
+        log.setLevel(level);
+        return tell(seed, step -> !skipped.get(step)).orElse(shortest);
+    }
+}
