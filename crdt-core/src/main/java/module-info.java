@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Conflict-free replicated data types: causality, the types, their codec, and the replica that holds them. */
-@SuppressWarnings("module") // the module that gets the package platform is built later
+@SuppressWarnings("module") // the module that gets the packages platform and queue is built later
 module org.crdt4j.core {
     requires static transitive org.jspecify;
     requires com.esotericsoftware.kryo.kryo5;
@@ -26,5 +26,7 @@ module org.crdt4j.core {
     exports org.crdt4j.sketch;
     exports org.crdt4j.tree;
     exports org.crdt4j.platform to
+            org.crdt4j.spaces;
+    exports org.crdt4j.replica.queue to
             org.crdt4j.spaces;
 }

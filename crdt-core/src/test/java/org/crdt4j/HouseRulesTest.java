@@ -73,6 +73,7 @@ final class HouseRulesTest {
             Map.entry("repair", 9),
             Map.entry("upload", 10),
             Map.entry("initial", 10),
+            Map.entry("queue", 11),
             Map.entry("rights", 9));
 
     /**

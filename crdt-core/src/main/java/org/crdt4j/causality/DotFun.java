@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the values; they must be immutable
  */
-public final class DotFun<V> implements DotStore<DotFun<V>> {
+public final class DotFun<V> implements DotStore<DotFun<V>>, Reissuable<DotFun<V>> {
 
     private static final DotFun<?> EMPTY = new DotFun<>(new Object[0]);
 
@@ -232,6 +232,25 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
         List<Dot> newDots = new ArrayList<>();
         shown.forEach(value -> newDots.add(events.next()));
         return of(newDots, List.copyOf(shown));
+    }
+
+    /** A write keeps its time. */
+    @Override
+    @InternalApi
+    public DotFun<V> reissued(Versions<DotFun<V>> at, Reissuing edit) {
+        edit.supersede(this, at);
+        CausalContext later = CausalContext.of(at.after());
+        List<Dot> dots = new ArrayList<>();
+        List<V> values = new ArrayList<>();
+        for (int index = 0; index < size(); index++) {
+            boolean isNeedless =
+                    value(index) instanceof Stamped<?> write && write.value() == null && edit.hadOnlyHeldBack(at);
+            if (edit.isNew(dot(index)) && !isNeedless && edit.keeps(later.covers(dot(index)))) {
+                dots.add(edit.add(dot(index), 1));
+                values.add(value(index));
+            }
+        }
+        return of(dots, values);
     }
 
     /** A copied write keeps its time, so it loses against a later write as before. */

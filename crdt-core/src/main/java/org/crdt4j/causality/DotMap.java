@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param <K> the keys; they need {@code equals} and {@code hashCode} and must not change
  * @param <S> the store of a key
  */
-public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStore<DotMap<K, S>>
-        permits DotTable, OneKeyMap {
+public abstract sealed class DotMap<K, S extends DotStore<S>>
+        implements DotStore<DotMap<K, S>>, Reissuable<DotMap<K, S>> permits DotTable, OneKeyMap {
 
     /* A delta of one key is a single object; every other map is a table. Only tables are edited in place, by their owner; editing a small
      * form creates a table. In a map that is not partial, no key has an empty store. In a partial map, a key with an empty store was
@@ -498,6 +498,12 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
     @Override
     public final void listIn(Inventory inventory) {
         forEach((key, store) -> store.listIn(inventory));
+    }
+
+    @Override
+    @InternalApi
+    public final DotMap<K, S> reissued(Versions<DotMap<K, S>> at, Reissuing edit) {
+        return MapReissue.of(this, at, edit);
     }
 
     @InternalApi

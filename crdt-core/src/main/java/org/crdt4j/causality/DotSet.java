@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 
 /** A set of dots: the store of an element that is either present or absent. Immutable; usually it has a single dot. */
-public abstract sealed class DotSet implements DotStore<DotSet> {
+public abstract sealed class DotSet implements DotStore<DotSet>, Reissuable<DotSet> {
 
     /* A single dot is one object. Several dots are a sorted array; they only occur after concurrent changes. */
 
@@ -143,6 +143,22 @@ public abstract sealed class DotSet implements DotStore<DotSet> {
         events.replace(this);
         events.replace(other);
         return of(events.next());
+    }
+
+    @Override
+    @InternalApi
+    public DotSet reissued(Versions<DotSet> at, Reissuing edit) {
+        edit.supersede(this, at);
+        return added(at.after(), edit);
+    }
+
+    /** Returns the new names of the dots that an edit adds, given the same place after it. */
+    @InternalApi
+    public DotSet added(DotSet after, Reissuing edit) {
+        return of(dots().stream()
+                .filter(dot -> edit.isNew(dot) && edit.keeps(after.contains(dot.replica(), dot.counter())))
+                .map(dot -> edit.add(dot, 1))
+                .toArray(Dot[]::new));
     }
 
     @InternalApi

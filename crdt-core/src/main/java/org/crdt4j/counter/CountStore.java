@@ -18,11 +18,14 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.SmallCover;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.WireFormat;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The join takes the later one of each of the two marks of a replica; an entry that one side has seen and no longer has is removed.
  */
 @InternalApi
-public final class CountStore implements DotStore<CountStore> {
+public final class CountStore implements DotStore<CountStore>, Reissuable<CountStore> {
 
     /* A replica counts alone, one event after another, so "its running total at its event n" is one number, the same at all replicas. Both
      * marks of an entry are such (event, total) pairs; the later one has the higher event. A reset moves the lower mark up to the upper
@@ -444,6 +447,11 @@ public final class CountStore implements DotStore<CountStore> {
                         entry.resetTotal,
                         entry.event,
                         entry.total)));
+    }
+
+    @Override
+    public CountStore reissued(Versions<CountStore> at, Reissuing edit) {
+        return CountReissue.of(this, at, edit);
     }
 
     @Override

@@ -4,8 +4,12 @@ package org.crdt4j.counter;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Reissuable;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -186,7 +190,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     }
 
     /** The total increments and decrements of each replica: the counter's delta and state. Immutable. */
-    public static final class Tallies implements Delta<Tallies> {
+    public static final class Tallies implements Delta<Tallies>, Reissuable<Tallies> {
 
         /* A delta holds the numbers of one replica in its fields and creates a table only on demand. Threads that create it concurrently
          * create equal tables, and the last one remains, so only counts() reads the field. */
@@ -247,6 +251,13 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
          */
         public Tally downs() {
             return Tally.of(counts().column(DOWN));
+        }
+
+        @Override
+        @InternalApi
+        public Tallies reissued(Versions<Tallies> at, Reissuing edit) {
+            return new Tallies(
+                    ups().reissued(at.map(Tallies::ups), edit), downs().reissued(at.map(Tallies::downs), edit));
         }
 
         @Override

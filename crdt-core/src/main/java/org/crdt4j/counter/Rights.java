@@ -12,7 +12,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Reissuable;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The rights to decrement that each replica has created, transferred and used: the delta and the state of a {@link BoundedCounter}.
  * Immutable; the join takes the maximum of each number.
  */
-public final class Rights implements Delta<Rights> {
+public final class Rights implements Delta<Rights>, Reissuable<Rights> {
 
     /* given = R[from][to]: the total that `from` has transferred to `to`; if both are the same, the total that it has created by
      * increments. used = U[i]: the total decrements of i. Only `from` raises R[from][..] and U[from], except in Reclaims. No number is 0. */
@@ -252,6 +255,19 @@ public final class Rights implements Delta<Rights> {
         given.forEach((grant, amount) -> grants.put(grant, amount - earlier.givenBy(grant.from(), grant.to())));
         grants.values().removeIf(amount -> amount <= 0);
         return of(grants, usedTally().minus(earlier.usedTally()));
+    }
+
+    @Override
+    @InternalApi
+    public Rights reissued(Versions<Rights> at, Reissuing edit) {
+        ReplicaId author = edit.author();
+        Map<Grant, Long> grants = new HashMap<>();
+        minus(at.before())
+                .given
+                .forEach((grant, amount) ->
+                        grants.merge(new Grant(author, grant.isMade() ? author : grant.to()), amount, Math::addExact));
+        grants.replaceAll((grant, amount) -> Math.addExact(amount, at.present().givenBy(author, grant.to())));
+        return of(grants, usedTally().reissued(at.map(Rights::usedTally), edit));
     }
 
     /**

@@ -6,20 +6,24 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Reissuable;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.LiveMaxima;
 import org.crdt4j.internal.Maxima;
+import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The total of each replica: the delta and the state of counters that only grow. Immutable; the join takes the maximum of each replica's
  * number.
  */
-public final class Tally implements Delta<Tally> {
+public final class Tally implements Delta<Tally>, Reissuable<Tally> {
 
     /* A delta holds the number of one replica in its fields and creates a table only on demand. Every other tally is a table from the start
      * and has no replica of its own.
@@ -153,6 +157,15 @@ public final class Tally implements Delta<Tally> {
             rest = rest.join(of(each, Math.max(0, get(each) - earlier.get(each))));
         }
         return rest;
+    }
+
+    @Override
+    @InternalApi
+    public Tally reissued(Versions<Tally> at, Reissuing edit) {
+        long amount = Exact.toLong(minus(at.before()).sum());
+        return amount == 0
+                ? EMPTY
+                : of(edit.author(), Math.addExact(at.present().get(edit.author()), amount));
     }
 
     /** Returns the join; this object if the other tally adds nothing. */

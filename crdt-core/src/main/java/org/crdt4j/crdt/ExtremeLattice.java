@@ -3,9 +3,10 @@ package org.crdt4j.crdt;
 
 import java.util.Comparator;
 import java.util.Optional;
+import org.crdt4j.causality.Reissuable;
 
 /** Keeps the greatest value of a total order. */
-record ExtremeLattice<V>(Comparator<? super V> order) implements Lattice<Optional<V>> {
+record ExtremeLattice<V>(Comparator<? super V> order) implements Lattice<Optional<V>>, Reissuable.SelfContained {
 
     @Override
     public Optional<V> bottom() {

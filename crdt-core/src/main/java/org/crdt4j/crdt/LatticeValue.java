@@ -2,6 +2,8 @@
 package org.crdt4j.crdt;
 
 import java.util.List;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Reissuable;
 
 /**
  * A value of a lattice as a delta.
@@ -9,12 +11,18 @@ import java.util.List;
  * @param value the value
  * @param lattice how values join
  */
-public record LatticeValue<V>(V value, Lattice<V> lattice) implements Delta<LatticeValue<V>> {
+public record LatticeValue<V>(V value, Lattice<V> lattice) implements Delta<LatticeValue<V>>, Reissuable.SelfContained {
 
     @Override
     public LatticeValue<V> join(LatticeValue<V> other) {
         V joined = lattice.join(value, other.value);
         return joined.equals(value) ? this : new LatticeValue<>(joined, lattice);
+    }
+
+    @Override
+    @InternalApi
+    public boolean isSelfContained() {
+        return lattice instanceof Reissuable.SelfContained;
     }
 
     @Override

@@ -9,8 +9,11 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Revival;
+import org.crdt4j.causality.Versions;
 
 /**
  * The rule of all types in which removal wins: an element is present if it was added and every remove causally precedes an add. Immutable.
@@ -19,7 +22,7 @@ import org.crdt4j.causality.Revival;
  * @param removes a dot for each remove that is not superseded, also of an element that was never added
  */
 @InternalApi
-public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<RemoveWins> {
+public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<RemoveWins>, Reissuable<RemoveWins> {
 
     /* Every event supersedes all events that its author has seen, so the remaining events are concurrent. A remaining remove precedes no
      * add. If only adds remain, every superseded remove precedes one of them. */
@@ -104,6 +107,15 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
         events.replace(this);
         events.replace(other);
         return added(events.next());
+    }
+
+    @Override
+    public RemoveWins reissued(Versions<RemoveWins> at, Reissuing edit) {
+        edit.supersede(this, at);
+        if (adds.isEmpty() && edit.hadOnlyHeldBack(at)) {
+            return NOTHING;
+        }
+        return new RemoveWins(adds.added(at.after().adds, edit), removes.added(at.after().removes, edit));
     }
 
     @Override

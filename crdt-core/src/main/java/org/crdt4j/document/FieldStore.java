@@ -3,15 +3,20 @@ package org.crdt4j.document;
 
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Revival;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.WireFormat;
 
 /**
@@ -23,7 +28,7 @@ import org.crdt4j.crdt.WireFormat;
  * @param content the store of the type that belongs to the kind
  */
 @InternalApi
-public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<FieldStore> {
+public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<FieldStore>, Reissuable<FieldStore> {
 
     /** Creates a store. */
     public FieldStore {
@@ -84,6 +89,28 @@ public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<Fie
     @Override
     public void listIn(Inventory inventory) {
         content.listIn(inventory);
+    }
+
+    /** An item of a list exists only through its addition. A field that the server lacks comes with the initial content that was edited. */
+    @Override
+    public FieldStore reissued(Versions<FieldStore> at, Reissuing edit) {
+        Versions<DotStore<?>> place = at.map(FieldStore::content);
+        DotStore<?> addition = additionIn(place.before());
+        boolean lacksItem = !addition.isEmpty() && additionIn(place.present()).isEmpty();
+        if ((lacksItem || place.present().isEmpty()) && edit.hasDefaults(place.before()) && edit.hasNew(content)) {
+            return with(
+                    edit.withDefaults(place.after(), new Versions<>(place.present(), content.bottom(), place.after())));
+        } else if (lacksItem
+                && !additionIn(place.after()).isEmpty()
+                && additionIn(content).isEmpty()) {
+            addition.forEachDot((origin, event) -> edit.needs(new Dot(origin, event)));
+        }
+        return with(edit.of(content, place));
+    }
+
+    private DotStore<?> additionIn(DotStore<?> fields) {
+        DotStore<?> addition = kind == Kind.DOCUMENT ? ((DotMap<?, ?>) fields).get(StoredItems.ADDED) : null;
+        return addition == null ? fields.bottom() : addition;
     }
 
     @Override

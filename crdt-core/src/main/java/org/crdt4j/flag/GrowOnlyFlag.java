@@ -2,6 +2,7 @@
 package org.crdt4j.flag;
 
 import java.util.Objects;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
@@ -72,7 +73,7 @@ public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueCha
     }
 
     /** The flag's delta and state. */
-    public enum State implements Delta<State> {
+    public enum State implements Delta<State>, Reissuable.SelfContained {
         /** The flag was not enabled. */
         OFF,
         /** The flag was enabled. */

@@ -1,17 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.log;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -19,10 +24,13 @@ import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.Survivors;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -42,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the logged items
  */
 @InternalApi
-public final class LogStore<E> implements DotStore<LogStore<E>> {
+public final class LogStore<E> implements DotStore<LogStore<E>>, Reissuable<LogStore<E>> {
 
     /* `entries` and `hasParents` are written only by put(), that is, by the owner. A store inherits `memo` from the version that it was made
      * of if entries were only added, so the entries of a memo are always a subset of `entries`.
@@ -417,6 +425,44 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
             united.put(dot, new LogEntry<>(dot, entry.time(), entry.item(), DotSet.of(parents)));
         }
         return ofAll(united.values(), false);
+    }
+
+    /** An entry keeps its time. It waits for a parent that is held back, and follows the parents of one that is set aside. */
+    @Override
+    public LogStore<E> reissued(Versions<LogStore<E>> at, Reissuing edit) {
+        if (!partial) {
+            CausalContext removed = CausalContext.of(at.before().within(edit.changed()));
+            CausalContext present = CausalContext.of(at.present());
+            edit.remove(present.minus(present.minus(edit.names().of(removed))));
+        }
+        Map<Dot, LogEntry<E>> added = new HashMap<>();
+        for (LogEntry<E> entry : entries().stream().sorted().toList()) {
+            if (edit.isNew(entry.dot()) && edit.keeps(at.after().get(entry.dot()) != null)) {
+                DotSet parents = parentsOf(entry, at, added.keySet(), edit);
+                Dot dot = edit.add(entry.dot(), 1);
+                added.put(dot, new LogEntry<>(dot, entry.time(), entry.item(), parents));
+            }
+        }
+        return ofAll(added.values(), partial);
+    }
+
+    private static <E> DotSet parentsOf(LogEntry<E> entry, Versions<LogStore<E>> at, Set<Dot> added, Reissuing edit) {
+        List<Dot> parents = new ArrayList<>();
+        Set<Dot> visited = new HashSet<>();
+        Deque<Dot> open = new ArrayDeque<>(entry.parents().dots());
+        for (Dot old = open.poll(); old != null; old = open.poll()) {
+            Dot name = edit.names().of(old);
+            LogEntry<E> leftOut = at.before().get(old);
+            if (added.contains(name) || at.present().get(name) != null) {
+                parents.add(name);
+            } else if (leftOut != null && edit.purpose() != Reissuing.Purpose.SET_ASIDE && visited.add(old)) {
+                open.addAll(leftOut.parents().dots());
+                if (edit.isHeldBack(old)) {
+                    edit.needs(old);
+                }
+            }
+        }
+        return DotSet.of(parents.toArray(Dot[]::new));
     }
 
     /** A copied entry keeps its time, and those of its parents that are present. */

@@ -9,9 +9,12 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Revival;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
@@ -27,7 +30,8 @@ import org.crdt4j.crdt.WireOutput;
  * absent
  */
 @InternalApi
-public record KeyStore<S extends DotStore<S>>(DotSet alive, S child) implements DotStore<KeyStore<S>> {
+public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
+        implements DotStore<KeyStore<S>>, Reissuable<KeyStore<S>> {
 
     @Override
     public boolean isEmpty() {
@@ -95,6 +99,21 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child) implements 
     public void listIn(Inventory inventory) {
         alive.listIn(inventory);
         child.listIn(inventory);
+    }
+
+    /**
+     * An edit that is held back leaves the dot of an existing key alone. Each change below a key replaces that dot, so all later changes of a
+     * document would otherwise refer to an edit of only one of its fields.
+     */
+    @Override
+    public KeyStore<S> reissued(Versions<KeyStore<S>> at, Reissuing edit) {
+        S content = edit.of(child, at.map(KeyStore::child));
+        if (edit.purpose() != Reissuing.Purpose.HOLD_BACK || alive.isEmpty()) {
+            return new KeyStore<>(alive.reissued(at.map(KeyStore::alive), edit), content);
+        }
+        boolean isCreated =
+                at.present().alive.isEmpty() && edit.keeps(!at.after().alive.isEmpty());
+        return new KeyStore<>(isCreated ? alive.added(alive, edit) : DotSet.empty(), content);
     }
 
     @Override

@@ -5,10 +5,13 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.LogChange;
@@ -268,11 +271,17 @@ public final class OpCausalLog<E>
      * @param <E> the posted items
      * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
      */
-    public record Clear<E>(CausalContext observed) implements Operation<E> {
+    public record Clear<E>(CausalContext observed) implements Operation<E>, Reissuable.Operation<Operation<E>> {
 
         /** Refuses null. */
         public Clear {
             Objects.requireNonNull(observed, "observed");
+        }
+
+        @Override
+        @InternalApi
+        public Operation<E> renamed(UnaryOperator<CausalContext> names) {
+            return new Clear<>(names.apply(observed));
         }
 
         @Override

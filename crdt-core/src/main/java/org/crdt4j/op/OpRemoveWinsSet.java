@@ -2,10 +2,13 @@
 package org.crdt4j.op;
 
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.OpType;
@@ -163,11 +166,17 @@ public final class OpRemoveWinsSet<E>
      *
      * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
      */
-    public record Clear<E>(CausalContext observed) implements Operation<E> {
+    public record Clear<E>(CausalContext observed) implements Operation<E>, Reissuable.Operation<Operation<E>> {
 
         /** Refuses null. */
         public Clear {
             Objects.requireNonNull(observed, "observed");
+        }
+
+        @Override
+        @InternalApi
+        public Operation<E> renamed(UnaryOperator<CausalContext> names) {
+            return new Clear<>(names.apply(observed));
         }
 
         @Override

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -200,24 +199,10 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
                 generation, base.delivered.isEmpty() && !needed.isEmpty() ? skipped : base, List.of());
     }
 
-    /**
-     * Returns the listed operations as the first ones of another replica. They keep their times, and follow the same operations as before.
-     *
-     * @param events makes the events of that replica
-     * @param kept the operations that stay as they are; no others are waited for
-     */
+    /** Returns a log of the same generation and base with other operations. */
     @InternalApi
-    public OperationLog<O, S> reissued(Supplier<Dot> events, VersionVector kept) {
-        List<Logged<O>> copies = new ArrayList<>();
-        for (Logged<O> logged : operations) {
-            Tagged<O> old = logged.operation;
-            Dot event = events.get();
-            VersionVector past =
-                    old.dependencies().with(old.dot().replica(), old.dot().counter());
-            Dot dot = new Dot(event.replica(), copies.size() + 1L);
-            copies.add(new Logged<>(event, new Tagged<>(old.operation(), dot, past.meet(kept), old.time())));
-        }
-        return of(base, copies).in(generation);
+    public OperationLog<O, S> with(List<Logged<O>> others) {
+        return of(base, others).in(generation);
     }
 
     boolean hasOperations() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -25,7 +26,7 @@ import org.crdt4j.error.IncompatibleTypeException;
  *         .build()
  * }</pre>
  */
-public final class Stages implements Lattice<String> {
+public final class Stages implements Lattice<String>, Reissuable.SelfContained {
 
     /* joins.get(a).get(b) is the first stage that is not before a or b. All pairs are computed in advance, which also checks the
      * declaration. */

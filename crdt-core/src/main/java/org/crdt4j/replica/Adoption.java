@@ -11,13 +11,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
-import org.crdt4j.crdt.Delta;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.replica.initial.IdentityChange;
 import org.crdt4j.replica.initial.InitialEvents;
@@ -26,21 +24,23 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
-import org.crdt4j.set.AddWinsSet;
+import org.crdt4j.replica.upload.EmptyEvents;
+import org.crdt4j.replica.upload.PushJoin;
 import org.jspecify.annotations.Nullable;
 
-/** Gives events that no other replica has seen to new identities, so that a client of crdt-spaces may upload them as its own. */
+/**
+ * Makes the log of a replica that has never had a server the queue of a device. No entry is left out, so each keeps its numbers and its
+ * content, and only gets an identity of the device.
+ */
 @InternalApi
 public final class Adoption {
 
     private static final int MAX_ATTEMPTS = 1 << 20;
 
-    /* The name of an object that stays empty, for events that change nothing. */
-    private static final String NOTHING = "$crdt4j";
-
     private final Replica source;
     private final Replica target;
     private final Codec codec;
+    private final List<byte[]> log = new ArrayList<>();
     private final Map<Long, ReplicaId> before = new HashMap<>();
     private final Map<Long, ReplicaId> after = new HashMap<>();
 
@@ -51,43 +51,63 @@ public final class Adoption {
     }
 
     /**
-     * Fills an empty replica with the content of another one. No other thread may use either.
+     * Returns a log with other identities. No other thread may use the replicas.
      *
+     * @param source has read the messages
+     * @param target an empty replica, which reads the result
      * @param writers the identities that are replaced
      * @param identities supplies a random new identity each time
      * @param initial the messages of the initial content that was written to the source
      * @throws org.crdt4j.error.CrdtException if an object cannot be read
      */
-    public static void copy(
+    public static List<byte[]> renamed(
+            List<byte[]> messages,
             Replica source,
             Replica target,
             Set<ReplicaId> writers,
             Supplier<ReplicaId> identities,
             List<byte[]> initial) {
         Adoption adoption = new Adoption(source, target);
-        List<byte[]> state = new ArrayList<>();
-        source.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
-        adoption.choose(state, writers, identities);
+        adoption.choose(messages, writers, identities);
         IdentityChange change = new IdentityChange(adoption.codec, adoption::successorOf);
-        target.log()
-                .replay(state.stream()
-                        .map(message -> change.apply(message, source.knownTypes()))
-                        .toList());
+        for (byte[] message : messages) {
+            adoption.withoutInternalObjects(message, writers)
+                    .forEach(each -> adoption.add(change.apply(each, source.knownTypes())));
+        }
         target.log().atomically(() -> {
             initial.forEach(adoption::repeatDeletion);
             adoption.after.values().forEach(adoption::finish);
             return true;
         });
+        return adoption.log;
     }
 
-    /* Each new identity takes the place of the old one in the order of all identities that the state names. */
-    private void choose(List<byte[]> state, Set<ReplicaId> writers, Supplier<ReplicaId> identities) {
+    private void add(byte[] message) {
+        target.log().replay(List.of(message));
+        log.add(message);
+    }
+
+    /* A server keeps its own notes, such as those of expiry, and takes none from a client. */
+    private List<byte[]> withoutInternalObjects(byte[] message, Set<ReplicaId> writers) {
+        List<byte[]> messages = new ArrayList<>();
+        for (Message.AnyPush push : PushJoin.pushesIn(source.state().codec().decode(MessageFormat.INSTANCE, message))) {
+            List<Message.Part> parts = push.parts().stream()
+                    .filter(part -> !writers.contains(push.origin())
+                            || !ObjectNames.isInternal(part.row().name()))
+                    .toList();
+            messages.add(encode(parts.size() == push.parts().size() ? push : EmptyEvents.keeping(push, parts, codec)));
+        }
+        return messages.isEmpty() ? List.of(message) : messages;
+    }
+
+    /* Each new identity takes the place of the old one in the order of all identities that the log names. */
+    private void choose(List<byte[]> messages, Set<ReplicaId> writers, Supplier<ReplicaId> identities) {
         NavigableSet<Long> named = new TreeSet<>(Long::compareUnsigned);
         IdentityChange collecting = new IdentityChange(codec, identity -> {
             named.add(identity.id());
             return identity;
         });
-        state.forEach(message -> collecting.apply(message, source.knownTypes()));
+        messages.forEach(message -> collecting.apply(message, source.knownTypes()));
         for (ReplicaId writer : new TreeSet<>(writers)) {
             Long low = named.lower(writer.id());
             Long high = named.higher(writer.id());
@@ -126,7 +146,7 @@ public final class Adoption {
                 .filter(entry -> entry.clock().contiguous(content.origin()) > 0)
                 .isPresent();
         if (!isKept && type instanceof CausalType<?, ?, ?> && target.version().get(content.origin()) > 0) {
-            target.log().replay(List.of(encode(new InitialEvents(codec).withdrawal(type, content))));
+            add(encode(new InitialEvents(codec).withdrawal(type, content)));
         }
     }
 
@@ -141,24 +161,24 @@ public final class Adoption {
                 own.join(live.state());
                 Rights transfer = own.transfer(Exact.toLong(own.ownRights()), InitialIds.SHARED);
                 if (!transfer.isBottom()) {
-                    append(writer, entry.name(), BoundedCounter.type(), transfer);
+                    byte[] delta = codec.encode(BoundedCounter.type().format(), transfer);
+                    append(writer, Message.Row.ofDelta(entry.name(), BoundedCounter.type(), delta));
                 }
             }
             endsOnAnObject |= !ObjectNames.isInternal(entry.name())
                     && entry.clock().contiguous(writer) == target.version().get(writer);
         }
         if (!endsOnAnObject) {
-            append(writer, NOTHING, AddWinsSet.type(), AddWinsSet.type().bottom());
+            append(writer, EmptyEvents.row(codec));
         }
     }
 
-    private <D extends Delta<D>> void append(ReplicaId writer, String object, CrdtType<?, D, ?> type, D delta) {
+    private void append(ReplicaId writer, Message.Row row) {
         long last = target.version().get(writer);
-        Message.Row row = Message.Row.ofDelta(object, type, codec.encode(type.format(), delta));
-        target.log().replay(List.of(encode(new Message.Push(writer, last + 1, last + 1, last, row))));
+        add(encode(new Message.Push(writer, last + 1, last + 1, last, row)));
     }
 
-    private byte[] encode(Message.Push push) {
+    private byte[] encode(Message.AnyPush push) {
         return codec.encode(MessageFormat.INSTANCE, push);
     }
 }

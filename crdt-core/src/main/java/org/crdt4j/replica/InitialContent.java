@@ -5,25 +5,25 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalType;
-import org.crdt4j.crdt.Crdt;
-import org.crdt4j.crdt.Delta;
 import org.crdt4j.platform.Clocks;
 import org.crdt4j.replica.initial.InitialEvents;
 import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.initial.InitialIds.Kind;
-import org.crdt4j.replica.initial.Rebase;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.past.Restoring;
+import org.crdt4j.replica.queue.StateEntry;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
@@ -70,6 +70,11 @@ public final class InitialContent {
     /** Returns a number that the initial identities of one object share. */
     public static long objectOf(ReplicaId identity) {
         return InitialIds.objectOf(identity);
+    }
+
+    /** Returns whether a version has the event that removes the initial content of an identity again. */
+    public static boolean isWithdrawnIn(VersionVector version, ReplicaId content) {
+        return version.get(InitialIds.withdrawalOf(content)) > 0;
     }
 
     /** Returns the {@linkplain #objectOf numbers} of the objects that have been initialised in a version. */
@@ -198,65 +203,70 @@ public final class InitialContent {
     }
 
     /**
-     * Receives the answer of a server. If the server had an object before it got the initial content that was written here, that content is
-     * withdrawn, and the changes of the user are repeated on the content of the server. Call it within {@link ReplicaLog#atomically}.
+     * Returns the initial content that was written here for objects which the server had before it got that content. Call it before the answer
+     * of the server is applied.
      *
      * @param doubtful the messages of the events that are {@linkplain #inDoubt in doubt}
      * @param isOwn whether an identity is one of this device
-     * @param stored gets the messages that are applied here, apart from the answer and from local events
-     * @param reception applies the answer
      */
-    public void receive(
-            List<byte[]> answer,
-            VersionVector server,
-            List<byte[]> doubtful,
-            Predicate<ReplicaId> isOwn,
-            Consumer<byte[]> stored,
-            Runnable reception) {
+    public List<byte[]> tooLate(
+            List<byte[]> answer, VersionVector server, List<byte[]> doubtful, Predicate<ReplicaId> isOwn) {
         Set<String> arriving = doubtful.isEmpty() ? Set.of() : log.objectsIn(answer);
         Set<Long> initialised = doubtful.isEmpty() ? Set.of() : objectsOf(server);
-        List<Runnable> repetitions = new ArrayList<>();
-        try {
-            for (byte[] message : doubtful) {
-                Message.Push content = decode(message);
-                ObjectEntry<?, ?, ?> entry = find(content.row());
-                boolean hasRival = initialised.contains(objectOf(content.origin()));
-                if (entry == null || !(hasRival || arriving.contains(entry.name()))) {
-                    continue;
-                }
-                if (hasRival && entry.operations().isPresent()) {
-                    throw new IllegalStateException("the server has other initial content for '" + entry.name()
-                            + "', and operation-based objects cannot merge that: call sync().reset(), which returns"
-                            + " the content of this device");
-                } else if (entry.type() instanceof CausalType<?, ?, ?>
-                        && entry.clock().vector().origins().stream()
-                                .allMatch(origin -> isOwn.test(origin) || origin.equals(content.origin()))) {
-                    withdraw(entry, content, stored, repetitions);
-                }
+        List<byte[]> late = new ArrayList<>();
+        for (byte[] message : doubtful) {
+            Message.Push content = decode(message);
+            ObjectEntry<?, ?, ?> entry = find(content.row());
+            boolean hasRival = initialised.contains(objectOf(content.origin()));
+            if (entry == null || !(hasRival || arriving.contains(entry.name()))) {
+                continue;
             }
-            reception.run();
-        } finally {
-            repetitions.forEach(Runnable::run);
+            if (hasRival && entry.operations().isPresent()) {
+                throw new IllegalStateException("the server has other initial content for '" + entry.name()
+                        + "', and operation-based objects cannot merge that: call sync().reset(), which returns"
+                        + " the content of this device");
+            } else if (entry.type() instanceof CausalType<?, ?, ?>
+                    && entry.clock().vector().origins().stream()
+                            .allMatch(origin -> isOwn.test(origin) || origin.equals(content.origin()))) {
+                late.add(message);
+            }
         }
+        return late;
     }
 
-    /* Content that the user has not changed needs no local event, so a user who may only read has nothing to upload. */
-    private <T extends Crdt<D, C>, D extends Delta<D>, C> void withdraw(
-            ObjectEntry<T, D, C> entry, Message.Push content, Consumer<byte[]> stored, List<Runnable> repetitions) {
-        byte[] withdrawal = encode(events.withdrawal(entry.type(), content));
-        if (entry.clock().vector().size() > 1) {
-            ReplicatedObject<T, D, C> object = replica.object(entry.name(), entry.type());
-            D initial =
-                    state.codec().decode(entry.type().format(), content.row().content());
-            D edited = object.read(Crdt::state);
-            object.delete();
-            repetitions.add(() -> {
-                T merged = Rebase.merged(entry.type(), initial, edited, object.read(Crdt::state));
-                object.update(live -> Restoring.restore(live, merged));
-            });
+    /** Returns the event that removes some initial content again. It is the same at every replica. */
+    public byte[] withdrawalOf(byte[] message) {
+        Message.Push content = decode(message);
+        return encode(events.withdrawal(replica.knownTypes().find(content.row().type()), content));
+    }
+
+    /** Returns the events of the initial content that was withdrawn here and that a server has never had, with those withdrawals. */
+    public VersionVector withdrawnUnsent(VersionVector server) {
+        VersionVector own = replica.version();
+        Map<ReplicaId, Long> last = new TreeMap<>();
+        for (ReplicaId origin : own.origins()) {
+            ReplicaId withdrawal = InitialIds.withdrawalOf(origin);
+            if (isContent(origin) && own.get(withdrawal) > 0 && server.get(origin) == 0) {
+                last.put(origin, own.get(origin));
+                last.put(withdrawal, own.get(withdrawal));
+            }
         }
-        log.replay(List.of(withdrawal));
-        stored.accept(withdrawal);
+        return VersionVector.copyOf(last);
+    }
+
+    /**
+     * Deletes the edits of some initial content, if the log has them only as a part of a state. The result issues them again on what their
+     * object has by then, under a new identity, and returns the push for that; it is not applied yet.
+     */
+    public Function<ReplicaId, Optional<byte[]>> takeEditsOf(byte[] message) {
+        Message.Push content = decode(message);
+        ObjectEntry<?, ?, ?> object = Objects.requireNonNull(find(content.row()));
+        Optional<StateEntry> edits = StateEntry.of(object, content, state, replica.knownTypes());
+        if (edits.isPresent()) {
+            replica.object(object.name(), object.type()).delete();
+        }
+        return identity -> edits.flatMap(entry -> entry.issue(state, replica.knownTypes(), identity))
+                .map(push -> Uploads.message(List.of(push), state.codec()));
     }
 
     private byte[] encode(Message.Push push) {

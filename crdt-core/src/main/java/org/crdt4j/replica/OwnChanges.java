@@ -47,7 +47,7 @@ public record OwnChanges(
     /** Takes all changes beyond a version. Like an {@linkplain ReplicaLog#upload upload}, this may make events. */
     public static OwnChanges since(Replica replica, VersionVector from, Sources sources) {
         return ReplicaLog.of(replica)
-                .atomically(() -> of(replica, from, messagesSince(replica, from, sources), sources, from::covers));
+                .atomically(() -> of(replica, from, messagesSince(replica, from, sources), sources, false));
     }
 
     /* If the changes cannot be separated, it is better to keep too much than to lose one. */
@@ -71,19 +71,21 @@ public record OwnChanges(
         return new DotlessChanges(replica.state().codec(), replica.knownTypes(), from, messages);
     }
 
-    /** Takes some pushes that the replica has, and that its log has singly. */
-    public static OwnChanges ofPushes(Replica replica, VersionVector from, List<byte[]> messages, Sources sources) {
-        return ReplicaLog.of(replica).atomically(() -> of(replica, from, messages, sources, any -> true));
+    /** Takes entries of the queue that were issued again under an identity of their own, before the replica has followed that step. */
+    public static OwnChanges ofReissued(Replica replica, VersionVector from, List<byte[]> messages, Sources sources) {
+        return ReplicaLog.of(replica).atomically(() -> of(replica, from, messages, sources, true));
     }
 
     private static OwnChanges of(
-            Replica replica, VersionVector from, List<byte[]> messages, Sources sources, Predicate<Dot> isEarlier) {
+            Replica replica, VersionVector from, List<byte[]> messages, Sources sources, boolean isReissued) {
         List<byte[]> found = new ArrayList<>();
         try {
             Surroundings surroundings = surroundings(replica, messages);
             found.addAll(surroundings.outlines(replica.state()));
-            if (surroundings.hasCounters()) {
-                found.addAll(earlierCounts(surroundings, sources, isEarlier));
+            if (isReissued
+                    ? surroundings.hasSequenceOperations()
+                    : surroundings.hasCounters()) { // a new identity has no earlier totals
+                found.addAll(earlierCounts(surroundings, sources, dot -> isReissued || from.covers(dot)));
             }
         } catch (CrdtException beyondALimit) { // the changes must be kept in any case
             LOGGER.log(

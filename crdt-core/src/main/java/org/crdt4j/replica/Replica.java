@@ -55,6 +55,7 @@ import org.crdt4j.replica.journal.Recovery;
 import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.listen.Backlog;
 import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.queue.ServerReplay;
 import org.crdt4j.replica.repair.ClockCorrection;
 import org.crdt4j.replica.repair.Mending;
 import org.crdt4j.replica.repair.Reconciliation;
@@ -961,8 +962,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return unreadable.types();
     }
 
-    Review review(List<byte[]> checked, VersionVector confirmed) {
-        return new Review(state, replicaLock, unreadable.types(), checked, confirmed);
+    Review review(List<byte[]> checked, VersionVector confirmed, boolean reissues) {
+        Review.Separation separation =
+                reissues ? new ServerReplay(state, replicaLock, unreadable.types()) : Review.Separation.NONE;
+        return new Review(state, replicaLock, unreadable.types(), checked, confirmed, separation);
     }
 
     /** Returns the state, for tests and for the classes that serve crdt-spaces. */

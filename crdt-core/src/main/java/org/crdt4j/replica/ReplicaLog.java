@@ -41,11 +41,11 @@ import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.crdt4j.replica.upload.EmptyEvents;
 import org.crdt4j.replica.upload.PushJoin;
 import org.crdt4j.replica.upload.UploadCheck;
 import org.crdt4j.replica.upload.Uploads;
 import org.crdt4j.replica.upload.ValueSizes;
-import org.crdt4j.replica.upload.Withdrawing;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 
@@ -277,7 +277,7 @@ public final class ReplicaLog {
         for (byte[] bytes : messages) {
             rowsIn(decode(bytes)).forEach(row -> names.add(row.name()));
         }
-        names.removeIf(name -> ObjectNames.isInternal(name) || name.equals(Withdrawing.EMPTY_NAME));
+        names.removeIf(name -> ObjectNames.isInternal(name) || name.equals(EmptyEvents.OBJECT));
         return names;
     }
 

@@ -42,13 +42,15 @@ public final class UploadReview {
      * Checks an upload as {@link ReplicaLog#receiveWhole} does, and changes nothing.
      *
      * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
+     * @param reissues whether the client issues its later entries again without a refused one
      * @throws org.crdt4j.error.CrdtException if the upload could not be applied
      */
     public static UploadReview begin(
-            Replica replica, byte[] upload, Predicate<ReplicaId> mayWrite, VersionVector confirmed) {
+            Replica replica, byte[] upload, Predicate<ReplicaId> mayWrite, VersionVector confirmed, boolean reissues) {
         ReplicaLog log = ReplicaLog.of(replica);
         return new UploadReview(
-                replica, log.atomically(() -> replica.review(log.checked(List.of(upload), mayWrite), confirmed)));
+                replica,
+                log.atomically(() -> replica.review(log.checked(List.of(upload), mayWrite), confirmed, reissues)));
     }
 
     /**

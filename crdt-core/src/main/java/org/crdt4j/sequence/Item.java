@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.Reissuable;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.Timed;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
@@ -18,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param value the value, with the time when it was set
  * @param place the position, with the time of the last move
  */
-public record Item<E>(Stamped<E> value, Stamped<Position> place) implements Timed {
+public record Item<E>(Stamped<E> value, Stamped<Position> place) implements Timed, Reissuable.MapValue<Item<E>> {
 
     /** Merges concurrent writes. */
     static <E> Item<E> of(DotFun<Item<E>> writes) {
@@ -48,6 +53,13 @@ public record Item<E>(Stamped<E> value, Stamped<Position> place) implements Time
     @Override
     public Item<E> notAfter(HybridTimestamp latest) {
         return new Item<>(value.notAfter(latest), place.notAfter(latest));
+    }
+
+    @Override
+    @InternalApi
+    public DotMap<String, DotFun<Item<E>>> adapted(
+            DotMap<String, DotFun<Item<E>>> delta, Versions<DotMap<String, DotFun<Item<E>>>> at, Reissuing edit) {
+        return new ItemReissue<>(at, edit).of(delta);
     }
 
     static <E> WireFormat<Item<E>> format() {

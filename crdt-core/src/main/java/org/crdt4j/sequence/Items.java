@@ -104,10 +104,14 @@ final class Items<E> {
         return ++reads > size() ? values().get(index) : tree.valueAt(index);
     }
 
+    /** Returns the index of an item that has a given write, or a negative number if it is absent. */
+    int indexOf(String key, @Nullable Item<E> item) {
+        return item == null ? -1 : tree.indexOf(Slot.of(key, item));
+    }
+
     /** Returns the index of an item, or a negative number if it is absent. */
     int indexOf(String key, DotMap<String, DotFun<Item<E>>> store) {
-        Item<E> item = Item.ofAny(store.get(key));
-        return item == null ? -1 : tree.indexOf(Slot.of(key, item));
+        return indexOf(key, Item.ofAny(store.get(key)));
     }
 
     /** Returns all values in an array. */

@@ -22,10 +22,13 @@ import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.Stamped;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.WireFormat;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalApi
 public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>> marks)
-        implements DotStore<RichStore> {
+        implements DotStore<RichStore>, Reissuable<RichStore> {
 
     static final RichStore EMPTY = new RichStore(SequenceStore.empty(Content.TEXT), DotMap.empty());
 
@@ -226,6 +229,14 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
     public void listIn(Inventory inventory) {
         text.listIn(inventory);
         marks.listIn(inventory);
+    }
+
+    @Override
+    public RichStore reissued(Versions<RichStore> at, Reissuing edit) {
+        SequenceReissue characters = new SequenceReissue(text, at.map(RichStore::text), edit);
+        SequenceStore newText = characters.delta();
+        MarkReissue ends = new MarkReissue(characters, edit, text.isEmpty());
+        return new RichStore(newText, ends.of(marks).reissued(at.map(RichStore::marks), edit));
     }
 
     @Override

@@ -3,9 +3,12 @@ package org.crdt4j.sequence;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.WireFormat;
@@ -202,11 +205,17 @@ public sealed interface SequenceOperation {
     }
 
     /** Removes elements. */
-    record Remove(CausalContext names) implements SequenceOperation {
+    record Remove(CausalContext names) implements SequenceOperation, Reissuable.Operation<SequenceOperation> {
 
         /** Refuses null where a value is required. */
         public Remove {
             Objects.requireNonNull(names, "names");
+        }
+
+        @Override
+        @InternalApi
+        public SequenceOperation renamed(UnaryOperator<CausalContext> renaming) {
+            return new Remove(renaming.apply(names));
         }
 
         private static Remove of(Order order, int start, int end) {
@@ -231,11 +240,17 @@ public sealed interface SequenceOperation {
      *
      * @param observed the context of the source, which causal delivery guarantees at each receiver
      */
-    record Clear(CausalContext observed) implements SequenceOperation {
+    record Clear(CausalContext observed) implements SequenceOperation, Reissuable.Operation<SequenceOperation> {
 
         /** Refuses null where a value is required. */
         public Clear {
             Objects.requireNonNull(observed, "observed");
+        }
+
+        @Override
+        @InternalApi
+        public SequenceOperation renamed(UnaryOperator<CausalContext> renaming) {
+            return new Clear(renaming.apply(observed));
         }
 
         @Override

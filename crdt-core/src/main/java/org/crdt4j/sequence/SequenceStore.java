@@ -18,11 +18,14 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.SmallCover;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.internal.AsMade;
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * elements that it does not list. A removed element loses its value but keeps its position, since it may have children.
  */
 @InternalApi
-public final class SequenceStore implements DotStore<SequenceStore> {
+public final class SequenceStore implements DotStore<SequenceStore>, Reissuable<SequenceStore> {
 
     /* Without an order, `elements` holds everything: this is the form of deltas, and of stores that were just decoded or joined. With an
      * order, it holds the elements that wait for their parent, and the removals of elements that have not arrived. The order is built on
@@ -567,6 +570,11 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         all().spans().stream()
                 .filter(span -> span.units() != null)
                 .forEach(span -> inventory.acceptRun(span.origin(), span.first(), span.last()));
+    }
+
+    @Override
+    public SequenceStore reissued(Versions<SequenceStore> at, Reissuing edit) {
+        return new SequenceReissue(this, at, edit).delta();
     }
 
     @Override

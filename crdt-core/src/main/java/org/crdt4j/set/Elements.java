@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.Halving;
@@ -17,7 +18,7 @@ import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /** A set of elements without dots: the delta and the state of sets that only grow. Immutable; joined by union. */
-public final class Elements<E> implements Delta<Elements<E>> {
+public final class Elements<E> implements Delta<Elements<E>>, Reissuable.SelfContained {
 
     private static final Elements<Object> NONE = new Elements<>(Set.of());
 

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
@@ -200,7 +201,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     }
 
     /** Elements by phase: the set's delta and state. Immutable. */
-    public static final class Phases<E> implements Delta<Phases<E>> {
+    public static final class Phases<E> implements Delta<Phases<E>>, Reissuable.SelfContained {
 
         private static final Phases<Object> NONE = new Phases<>(Elements.none(), Elements.none());
 

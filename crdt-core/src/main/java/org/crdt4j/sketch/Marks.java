@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -12,7 +13,7 @@ import org.crdt4j.crdt.WireOutput;
 import org.jspecify.annotations.Nullable;
 
 /** The marks of the elements in a sketch: its delta and its state. Immutable; joined by union. It does not contain the elements. */
-public final class Marks implements Delta<Marks> {
+public final class Marks implements Delta<Marks>, Reissuable.SelfContained {
 
     /* A few different marks are kept individually, ascending; more than the shape's limit are kept as registers, from which the marks
      * cannot be recovered. Registers are a function of the set of marks that maps unions to joins, and the form depends only on that set.

@@ -3,6 +3,10 @@ package org.crdt4j.tree;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
@@ -13,7 +17,7 @@ import org.crdt4j.crdt.WireOutput;
  * @param <N> the ids of the nodes
  * @param <V> the names of the nodes
  */
-public sealed interface TreeOperation<N, V> {
+public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOperation<N, V>> {
 
     /**
      * Returns the node that the operation changes.
@@ -21,6 +25,22 @@ public sealed interface TreeOperation<N, V> {
      * @return its id
      */
     N node();
+
+    @Override
+    @InternalApi
+    default TreeOperation<N, V> renamed(UnaryOperator<CausalContext> names) {
+        return this;
+    }
+
+    /** A move with a name may have added its node. */
+    @Override
+    @InternalApi
+    default boolean needs(TreeOperation<N, V> earlier) {
+        return earlier instanceof Move<N, V> addition
+                && addition.name.isPresent()
+                && (node().equals(addition.node)
+                        || (this instanceof Move<N, V> move && move.parent.equals(Optional.of(addition.node))));
+    }
 
     /**
      * Returns the format of the operations.

@@ -65,7 +65,7 @@ final class UploadReviewCostsTest {
                 byte[] upload =
                         ReplicaLog.of(client).upload(server.version(), 1 << 16).get(0);
                 long before = threads.getCurrentThreadAllocatedBytes();
-                UploadReview review = UploadReview.begin(server, upload, any -> true, VersionVector.empty());
+                UploadReview review = UploadReview.begin(server, upload, any -> true, VersionVector.empty(), true);
                 assertEquals(Map.of(), review.ask(proposal -> {
                     assertEquals(query.apply(proposal.objects(false)), query.apply(proposal.objects(true)));
                     return proposal.changes().size() == 1 ? Optional.empty() : Optional.of("no report");

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
@@ -166,7 +165,7 @@ final class Engine {
             return settings.replica(space, RECENT_EVENT_BYTES)
                     .time(device.time())
                     .retention(ChronoUnit.FOREVER.getDuration())
-                    .id(device.identity(space, ThreadLocalRandom.current().nextLong()));
+                    .id(device.newIdentity(space));
         }
 
         @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.initial;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.HybridTimestamp;
@@ -28,7 +29,7 @@ public record IdentityChange(Codec codec, UnaryOperator<ReplicaId> change) {
                 : identity;
     }
 
-    /** Returns a message of a whole state with the other identities. */
+    /** Returns a message of a log with the other identities. */
     public byte[] apply(byte[] message, KnownTypes types) {
         return encode(MessageFormat.INSTANCE, withRows(codec.decode(MessageFormat.INSTANCE, message), types));
     }
@@ -38,7 +39,12 @@ public record IdentityChange(Codec codec, UnaryOperator<ReplicaId> change) {
     }
 
     private Message withRows(Message message, KnownTypes types) {
-        if (message instanceof Message.Rows rows) {
+        if (message instanceof Message.Events events) {
+            return new Message.Events(
+                    events.events().stream().map(push -> withRows(push, types)).toList());
+        } else if (message instanceof Message.AnyPush push) {
+            return withRows(push, types);
+        } else if (message instanceof Message.Rows rows) {
             return new Message.Rows(rows.answer(), rows.index(), rows.header(), rows(rows.rows(), types), rows.links());
         } else if (message instanceof Message.RangeRows range) {
             return new Message.RangeRows(
@@ -54,6 +60,24 @@ public record IdentityChange(Codec codec, UnaryOperator<ReplicaId> change) {
                     closing == null ? null : withRows(closing, types));
         }
         return message;
+    }
+
+    private Message.AnyPush withRows(Message.AnyPush push, KnownTypes types) {
+        List<Message.Part> parts = new ArrayList<>();
+        for (Message.Part part : push.parts()) {
+            CrdtType<?, ?, ?> type = types.find(part.row().type());
+            byte[] content = apply(type.format(), part.row().content());
+            parts.add(new Message.Part(
+                    part.previous(), part.last(), Message.Row.ofDelta(part.row().name(), type, content)));
+        }
+        return parts.size() == 1
+                ? new Message.Push(
+                        push.origin(),
+                        push.first(),
+                        push.last(),
+                        parts.get(0).previous(),
+                        parts.get(0).row())
+                : new Message.AtomicPush(push.origin(), push.first(), push.last(), parts);
     }
 
     private List<Message.Row> rows(List<Message.Row> rows, KnownTypes types) {

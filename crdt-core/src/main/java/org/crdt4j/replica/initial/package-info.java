@@ -7,7 +7,6 @@
  *       the same content make the same event, and later changes refer to the same dots.
  *   <li>{@code InitialIds} has the layout of these identities. The version of a replica therefore says which objects have had initial content,
  *       also when they were deleted and dropped.
- *   <li>{@code Rebase} repeats the changes of a user on another replica's content, if that replica had the object first.
  *   <li>{@code IdentityChange} gives all events of some identities to others.
  * </ul>
  */

@@ -56,6 +56,11 @@ public final class KnownTypes {
         return type != null ? type : builtin.apply(name).orElse(null);
     }
 
+    /** Returns whether a type, with all types inside it, is one of the library. */
+    public boolean isBuiltin(CrdtType<?, ?, ?> type) {
+        return builtin.apply(type.name()).isPresent();
+    }
+
     public IncompatibleTypeException unknown(String name) {
         return new IncompatibleTypeException("this replica has no type '" + name
                 + "': register it with Replica.builder(...).type(...), or get a handle of such an object");

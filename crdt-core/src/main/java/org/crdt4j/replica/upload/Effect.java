@@ -70,16 +70,11 @@ final class Effect {
         return events.snapshot();
     }
 
-    /**
-     * Whether this would not do what its author meant if an earlier effect were left out.
-     *
-     * @param isSentLater whether that effect is only delayed. The entries of a log must then not overtake those that they answer
-     */
-    boolean dependsOn(Effect earlier, boolean isSentLater) {
+    /** Whether this overwrites or removes content of an earlier effect, or includes its amounts. */
+    boolean dependsOn(Effect earlier) {
         for (Map.Entry<Key, ObjectDelta<?, ?, ?>> each : deltas.entrySet()) {
             ObjectDelta<?, ?, ?> before = earlier.deltas.get(each.getKey());
-            ObjectDelta<?, ?, ?> delta = each.getValue();
-            if (before != null && (delta.dependsOn(before) || (isSentLater && delta.answers(before)))) {
+            if (before != null && each.getValue().dependsOn(before)) {
                 return true;
             }
         }

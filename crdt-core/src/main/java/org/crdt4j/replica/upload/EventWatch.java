@@ -21,11 +21,12 @@ import org.crdt4j.crdt.WireOutput;
  * @param origins receives each replica that the delta names outside of a single dot
  * @param dots receives each single dot, and returns the dot that is read in its place
  */
-record EventWatch<D>(WireFormat<D> format, DotConsumer removals, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots)
+public record EventWatch<D>(
+        WireFormat<D> format, DotConsumer removals, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots)
         implements WireFormat<D> {
 
     /** Returns the replicas that an encoded delta names. */
-    static Set<ReplicaId> originsIn(WireFormat<?> format, byte[] delta, Codec codec) {
+    public static Set<ReplicaId> originsIn(WireFormat<?> format, byte[] delta, Codec codec) {
         Set<ReplicaId> origins = new HashSet<>();
         UnaryOperator<Dot> dots = dot -> {
             origins.add(dot.replica());

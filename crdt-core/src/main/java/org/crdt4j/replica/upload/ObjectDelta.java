@@ -15,9 +15,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.document.Field;
 import org.crdt4j.document.FieldStore;
 import org.crdt4j.document.Kind;
-import org.crdt4j.log.LogStore;
 import org.crdt4j.map.KeyStore;
-import org.crdt4j.op.OperationLog;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.set.GrowOnlySet;
 import org.jspecify.annotations.Nullable;
@@ -113,16 +111,6 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return store instanceof DotMap<?, ?> fields && !fields.isPartial();
     }
 
-    /** Whether this has content above some size that cannot be divided. */
-    boolean hasValueAbove(long maxBytes, Codec codec) {
-        if (encode(codec).content().length <= maxBytes) {
-            return false;
-        }
-        List<D> halves =
-                delta instanceof OperationLog<?, ?> ? List.of() : delta.halves(); // an upload cannot divide these
-        return halves.isEmpty() || halves.stream().anyMatch(half -> with(half).hasValueAbove(maxBytes, codec));
-    }
-
     boolean hasOnlyPlaceholders() {
         return delta instanceof Causal<?> && delta.equals(placeholders().delta);
     }
@@ -136,15 +124,6 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
             return !causal.context().minus(earlier.contentDots()).equals(causal.context());
         }
         return !type.name().equals(GrowOnlySet.type().name());
-    }
-
-    /** Whether this appends entries to a log that follow entries of an earlier delta. */
-    boolean answers(ObjectDelta<?, ?, ?> earlier) {
-        return delta instanceof Causal<?> causal
-                && causal.store() instanceof LogStore<?> log
-                && log.entries().stream()
-                        .flatMap(entry -> entry.parents().dots().stream())
-                        .anyMatch(earlier.contentDots()::covers);
     }
 
     private CausalContext contentDots() {

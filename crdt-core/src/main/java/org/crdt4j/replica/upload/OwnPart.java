@@ -49,7 +49,7 @@ final class OwnPart {
                 : hasTotals(changes.delta) || isSequence(changes.delta);
     }
 
-    private static boolean isSequence(Object delta) {
+    static boolean isSequence(Object delta) {
         return delta instanceof OperationLog<?, ?> log
                 && log.base().state() instanceof Causal<?> state
                 && state.store() instanceof SequenceStore;

@@ -57,12 +57,12 @@ public final class PushJoin {
     }
 
     /** Returns the push with some parts, which ends with the latest of them. */
-    static Message.AnyPush push(ReplicaId origin, long first, List<Message.Part> parts) {
+    public static Message.AnyPush push(ReplicaId origin, long first, List<Message.Part> parts) {
         long last = parts.stream().mapToLong(Message.Part::last).max().orElseThrow();
         return push(origin, first, last, parts);
     }
 
-    static Message.AnyPush push(ReplicaId origin, long first, long last, List<Message.Part> parts) {
+    public static Message.AnyPush push(ReplicaId origin, long first, long last, List<Message.Part> parts) {
         Message.Part only = parts.get(0);
         return parts.size() == 1
                 ? new Message.Push(origin, first, last, only.previous(), only.row())
@@ -74,7 +74,7 @@ public final class PushJoin {
     }
 
     /** Returns an upper bound for the encoded size of a push. */
-    static long sizeOf(Message.AnyPush push) {
+    public static long sizeOf(Message.AnyPush push) {
         long bytes = PART_BYTES;
         for (Message.Part part : push.parts()) {
             Message.Row row = part.row();

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Asks a rule about an upload, and finds the events that it refuses. Used once, by one thread that does not hold the replica's lock.
  *
  * <p>The rule is first asked about the upload as a whole. If it refuses that, it is asked about each push in turn, on top of those that it has
- * accepted. A push that depends on refused ones is shown together with them, since it may correct them.
+ * accepted. A push that depends on refused ones is shown together with them, since it may correct them. If it does not, it is shown as its
+ * device will issue it without them.
  */
 public final class Review {
 
@@ -37,13 +38,37 @@ public final class Review {
         Optional<String> reasonAgainst(Trial trial, Trial.Step step);
     }
 
+    /** Takes all pushes of an upload in their order, and separates each from those that are refused. */
+    @FunctionalInterface
+    public interface Separation {
+
+        /** For a client that sets aside all that depends on a refused push. */
+        Separation NONE = push -> new Separated(Optional.empty(), () -> {}, () -> {});
+
+        Separated next(Message.AnyPush push);
+    }
+
+    /**
+     * A push without the refused ones before it. One of its two actions has to run before the next push is taken.
+     *
+     * @param push empty if it has no meaning without them
+     */
+    public record Separated(Optional<Message.AnyPush> push, Runnable accept, Runnable refuse) {}
+
+    /* a refused push, with the later ones that depend on it and are not accepted */
     private record Group(Effect effect, String reason, boolean mayBeCorrected) {}
 
     private final Codec codec;
+    private final KnownTypes types;
+    private final Separation separation;
     private final Trial trial;
     private final List<Message.AnyPush> broughtBack = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
     private final List<Group> refused = new ArrayList<>();
+
+    /* the pushes in those groups that the rule refuses also when they are separated */
+    private final Map<CausalContext, String> refusedAlone = new LinkedHashMap<>();
+
     private @Nullable Effect whole;
     private Trial.@Nullable Step acceptedWhole;
 
@@ -54,7 +79,14 @@ public final class Review {
      * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
      */
     public Review(
-            ReplicaState state, ReplicaLock lock, KnownTypes types, List<byte[]> checked, VersionVector confirmed) {
+            ReplicaState state,
+            ReplicaLock lock,
+            KnownTypes types,
+            List<byte[]> checked,
+            VersionVector confirmed,
+            Separation separation) {
+        this.types = types;
+        this.separation = separation;
         codec = state.codec();
         trial = new Trial(state, lock);
         List<Effect> earlier = new ArrayList<>();
@@ -70,7 +102,7 @@ public final class Review {
         }
     }
 
-    /** Asks the rule, and returns the reason for each set of refused events, in the order of the upload. */
+    /** Asks the rule, and returns the reason for each set of refused events. */
     public Map<CausalContext, String> ask(Judge judge) {
         if (effects.isEmpty()) {
             return Map.of();
@@ -84,12 +116,19 @@ public final class Review {
         } else if (effects.size() == 1) {
             refused.add(new Group(all, reason.get(), false));
         } else {
-            for (int index = 0; index < effects.size() && refused.size() < MAX_REFUSALS; index++) {
+            broughtBack.forEach(push -> separation.next(push).accept.run());
+            for (int index = 0;
+                    index < effects.size() && refused.size() + refusedAlone.size() < MAX_REFUSALS;
+                    index++) {
                 askAbout(effects.get(index), judge);
             }
         }
         Map<CausalContext, String> reasons = new LinkedHashMap<>();
-        refused.forEach(group -> reasons.put(group.effect.events(), group.reason));
+        for (Group group : refused) {
+            CausalContext events = refusedAlone.keySet().stream().reduce(group.effect.events(), CausalContext::minus);
+            reasons.put(events, group.reason);
+        }
+        reasons.putAll(refusedAlone);
         return reasons;
     }
 
@@ -101,29 +140,60 @@ public final class Review {
     }
 
     private void askAbout(Effect push, Judge judge) {
-        List<Group> needed = refused.stream()
-                .filter(group -> push.dependsOn(group.effect, false))
-                .toList();
+        Separated separated = separation.next(push.pushes.get(0));
+        List<Group> needed =
+                refused.stream().filter(group -> push.dependsOn(group.effect)).toList();
+        boolean mayCorrect = needed.stream().allMatch(Group::mayBeCorrected);
+        Optional<String> reason =
+                mayCorrect ? keepIfAccepted(joined(needed, push), judge) : Optional.of(needed.get(0).reason);
+        if (reason.isEmpty()) {
+            refused.removeAll(needed);
+            refusedAlone.keySet().removeIf(joined(needed, push).events()::covers);
+            separated.accept.run();
+        } else if (!needed.isEmpty() && isAcceptedAlone(push, separated, judge)) {
+            /* A correction would now meet the separated push in the trial. */
+            refused.replaceAll(group -> needed.contains(group) ? new Group(group.effect, group.reason, false) : group);
+            separated.accept.run();
+        } else {
+            refuse(needed, push, reason.get());
+            separated.refuse.run();
+        }
+    }
+
+    private static Effect joined(List<Group> groups, Effect push) {
+        return Effect.ofAll(Stream.concat(groups.stream().map(Group::effect), Stream.of(push))
+                .toList());
+    }
+
+    private Optional<String> keepIfAccepted(Effect effect, Judge judge) {
+        Trial.Step step = trial.attempt(effect);
+        Optional<String> reason = reasonAgainst(effect, step, judge);
+        if (reason.isEmpty()) {
+            trial.keep(step);
+        }
+        return reason;
+    }
+
+    private boolean isAcceptedAlone(Effect push, Separated separated, Judge judge) {
+        if (separated.push.isEmpty()) {
+            return false;
+        }
+        Optional<String> reason = keepIfAccepted(Effect.of(separated.push.get(), codec, types), judge);
+        reason.ifPresent(why -> refusedAlone.put(push.events(), why));
+        return reason.isEmpty();
+    }
+
+    private void refuse(List<Group> needed, Effect push, String reason) {
         int place = needed.isEmpty() ? refused.size() : refused.indexOf(needed.get(0));
         refused.removeAll(needed);
-        Effect effect = Effect.ofAll(Stream.concat(needed.stream().map(Group::effect), Stream.of(push))
-                .toList());
-        Optional<String> reason;
-        if (needed.stream().allMatch(Group::mayBeCorrected)) {
-            Trial.Step step = trial.attempt(effect);
-            reason = reasonAgainst(effect, step, judge);
-            if (reason.isEmpty()) {
-                trial.keep(step);
-                return;
-            }
-        } else {
-            reason = Optional.of(needed.get(0).reason);
-        }
-        Effect placeholders = effect.placeholders();
+        Effect effect = joined(needed, push);
+        Effect placeholders = push.placeholders();
         trial.keep(trial.attempt(
                 placeholders)); // its elements are then removed in the trial, and no correction could show them
-        boolean mayBeCorrected = placeholders.deltas.isEmpty() && effect.pushes.size() < MAX_CORRECTIONS;
-        refused.add(place, new Group(effect, reason.get(), mayBeCorrected));
+        boolean mayBeCorrected = needed.stream().allMatch(Group::mayBeCorrected)
+                && placeholders.deltas.isEmpty()
+                && effect.pushes.size() < MAX_CORRECTIONS;
+        refused.add(place, new Group(effect, reason, mayBeCorrected));
     }
 
     /** Whether the replica still has what the rule has seen of it. */

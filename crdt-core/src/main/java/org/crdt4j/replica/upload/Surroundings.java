@@ -113,10 +113,14 @@ public final class Surroundings {
         return deltas.values().stream().anyMatch(OwnPart::hasCounters);
     }
 
+    /** Whether the changes have operations of a text or list, which name earlier elements. */
+    public boolean hasSequenceOperations() {
+        return deltas.values().stream().anyMatch(changes -> OwnPart.isSequence(changes.delta));
+    }
+
     /** Returns a log without the changes, and without the later pushes of their origins. */
     public List<byte[]> logBefore(List<byte[]> log) {
         CausalContext own = events.snapshot();
-        Withdrawing withdrawing = new Withdrawing(codec, types);
         List<byte[]> before = new ArrayList<>();
         for (byte[] message : log) {
             List<Message.AnyPush> inside = pushesIn(message);
@@ -127,11 +131,19 @@ public final class Surroundings {
             for (Message.AnyPush push : inside) {
                 long last = own.max(push.origin());
                 if (last == 0 || (push.last() < last && !own.covers(push.origin(), push.last()))) {
-                    before.addAll(withdrawing.alone(List.of(Uploads.message(List.of(push), codec))));
+                    before.add(alone(push));
                 }
             }
         }
         return before;
+    }
+
+    /* returns a push in a form that a replica applies although it lacks the events before it */
+    private byte[] alone(Message.AnyPush push) {
+        List<Message.Part> parts = push.parts().stream()
+                .map(part -> new Message.Part(0, part.last(), part.row()))
+                .toList();
+        return Uploads.message(List.of(PushJoin.push(push.origin(), push.first(), push.last(), parts)), codec);
     }
 
     /**

@@ -79,7 +79,7 @@ public final class Trial {
         public SortedMap<String, Set<String>> types() {
             SortedMap<String, Set<String>> types = new TreeMap<>();
             after.keySet().stream()
-                    .filter(key -> !key.equals(Withdrawing.EMPTY_OBJECT)
+                    .filter(key -> !EmptyEvents.KEYS.contains(key)
                             || !Objects.requireNonNull(after.get(key)).isEmpty())
                     .forEach(key -> types.computeIfAbsent(key.name(), name -> new TreeSet<>())
                             .add(key.type()));

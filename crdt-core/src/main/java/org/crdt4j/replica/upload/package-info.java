@@ -6,7 +6,7 @@
  *   <li>{@code PushJoin} makes one push of several.
  *   <li>{@code Uploads} creates what a client sends: the pushes as they were made, or else those of {@code StatePushes}.
  *   <li>{@code UploadCheck} and {@code ContentCheck} refuse an upload before anything of it is applied.
- *   <li>{@code Withdrawing} takes back what a server has refused, and {@code Repeating} makes it again for a later upload.
+ *   <li>{@code Review} asks a rule about an upload, and finds the changes that it refuses.
  *   <li>{@code ValueSizes} tells whether an upload makes room, so that a full space can take it.
  * </ul>
  *

@@ -108,8 +108,8 @@ final class Departure implements LastChanges.Keeper {
                 && last.version.equals(replica.version())) { // taking the changes again might make events again
             return new Taken(rest.head, last.version, last.edits, last.changes, last.sources);
         }
-        OwnChanges.Sources sources = new DeviceLog(store, loaded)
-                .sources(client.spaces.settings(), UnsentNotes.read(store, track.space, atServer));
+        OwnChanges.Sources sources = new DeviceLog(store, loaded, client.spaces.settings())
+                .sources(UnsentNotes.read(store, track.space, atServer));
         OwnChanges changes = client.tracks.hasOwnEvents(track, atServer, replica.version())
                 ? OwnChanges.since(replica, atServer.meet(replica.version()), sources)
                 : OwnChanges.NONE;

@@ -4,6 +4,7 @@ package org.crdt4j.spaces.client;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.platform.Clocks;
@@ -48,6 +49,11 @@ public final class Device {
     /** Returns the identity in a space that a number selects. The same number selects another one after a restart. */
     public ReplicaId identity(String space, long number) {
         return key.identity(space, number ^ run);
+    }
+
+    /** Returns an identity in a space that has no events. */
+    public ReplicaId newIdentity(String space) {
+        return identity(space, ThreadLocalRandom.current().nextLong());
     }
 
     /** Returns the time of the server, as far as it is known. */

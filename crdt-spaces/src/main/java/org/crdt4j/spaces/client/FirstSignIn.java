@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
@@ -20,13 +19,14 @@ import org.crdt4j.spaces.initial.Claims;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.snapshot.ClientsMark;
 import org.crdt4j.spaces.store.Store;
 
 /**
  * Makes a store that was used without a server the store of a client. A server takes only events under the identities of a device, so the
- * events of each space get such identities. One snapshot replaces the log of a space, and a start that is interrupted goes on at the next one.
+ * events of each space get such identities. A snapshot with the same entries replaces the log of a space, and a start that is interrupted goes on at the next one.
  */
 public final class FirstSignIn {
 
@@ -118,15 +118,14 @@ public final class FirstSignIn {
                 List<ReplicaId> initial = version.origins().stream()
                         .filter(InitialContent::isContent)
                         .toList();
-                Adoption.copy(
+                List<byte[]> renamed = Adoption.renamed(
+                        new LogRead(log, space, 0).messages(source),
                         source,
                         target,
                         writers,
-                        () -> device.identity(space, ThreadLocalRandom.current().nextLong()),
+                        () -> device.newIdentity(space),
                         new Claims(store, space).messagesOf(initial));
-                List<byte[]> state = new ArrayList<>();
-                target.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
-                if (!store.snapshot(space, log.head(), Entries.pack(state))) {
+                if (!store.snapshot(space, log.head(), Entries.pack(renamed))) {
                     throw new IllegalStateException("the space was changed meanwhile");
                 }
             }

@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.InitialContent;
@@ -31,29 +36,72 @@ final class OwnDefaults {
         List<byte[]> plain = work.stream()
                 .filter(message -> message[0] == Codec.FORMAT_VERSION)
                 .toList();
-        return ReplicaLog.of(loaded.replica()).lastEventsIn(plain).origins().stream()
+        VersionVector inWork = ReplicaLog.of(loaded.replica()).lastEventsIn(plain);
+        return inWork.origins().stream()
                 .anyMatch(origin -> InitialContent.isContent(origin)
+                        && !InitialContent.isWithdrawnIn(inWork, origin)
                         && present.get(origin) == 0
                         && initialised.contains(InitialContent.objectOf(origin)));
     }
 
-    /** Applies and stores an answer, and withdraws initial content that came too late. Returns why some of it was not applied, or null. */
-    static @Nullable String receive(Client client, LoadedSpace loaded, List<byte[]> answer, VersionVector server) {
+    /**
+     * Applies and stores an answer. Initial content that came too late is withdrawn, and its edits are issued again on the content of the
+     * server. Returns why some of the answer was not applied, or null.
+     */
+    static @Nullable String receive(Track track, LoadedSpace loaded, List<byte[]> answer, VersionVector server) {
+        Client client = track.client;
         InitialContent initial = InitialContent.of(loaded.replica());
         List<byte[]> doubtful =
                 new Claims(client.spaces.deviceStore(), loaded.name()).messagesOf(initial.inDoubt(server));
         if (doubtful.isEmpty()) {
             return loaded.receive(answer);
         }
-        return loaded.receive(
-                answer,
-                (log, reception) -> initial.receive(
-                        answer,
-                        server,
-                        doubtful,
-                        origin -> client.device.key().owns(loaded.name(), origin),
-                        log::add,
-                        reception));
+        AtomicReference<@Nullable String> problem = new AtomicReference<>();
+        return ReplicaLog.of(loaded.replica())
+                .atomically(() -> {
+                    List<byte[]> late = initial.tooLate(
+                            answer,
+                            server,
+                            doubtful,
+                            origin -> client.device.key().owns(loaded.name(), origin));
+                    List<byte[]> arriving = new ArrayList<>(
+                            late.stream().map(initial::withdrawalOf).toList());
+                    arriving.addAll(answer);
+                    Runnable reception = () -> problem.set(loaded.receive(arriving));
+                    if (late.isEmpty()) {
+                        reception.run();
+                    } else if (!stepFor(track, loaded, late).take(arriving, reception)) {
+                        problem.set(receiveBesideState(track, loaded, late, arriving));
+                    }
+                    return Optional.ofNullable(problem.get());
+                })
+                .orElse(null);
+    }
+
+    private static Step stepFor(Track track, LoadedSpace loaded, List<byte[]> late) {
+        track.heldBack.forgetContentIn(ReplicaLog.of(loaded.replica()).lastEventsIn(late));
+        Step step = new Step(new Backlog(track, loaded, VersionVector.empty()));
+        step.verdicts.dropDefaults(late, RIVAL);
+        return step;
+    }
+
+    /* The content has no edits, or the log has them only as a part of a state. */
+    private static @Nullable String receiveBesideState(
+            Track track, LoadedSpace loaded, List<byte[]> late, List<byte[]> arriving) {
+        return loaded.receive(arriving, (log, reception) -> {
+            List<Function<ReplicaId, Optional<byte[]>>> edits = late.stream()
+                    .map(InitialContent.of(loaded.replica())::takeEditsOf)
+                    .toList();
+            try {
+                reception.run();
+            } finally {
+                edits.forEach(edit -> edit.apply(track.client.device.newIdentity(track.space))
+                        .ifPresent(push -> {
+                            ReplicaLog.of(loaded.replica()).replay(List.of(push));
+                            log.add(push);
+                        }));
+            }
+        });
     }
 
     /** Whether a server has all events of a version, apart from initial content, which a user who may only read keeps on the device. */

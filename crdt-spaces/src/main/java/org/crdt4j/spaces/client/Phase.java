@@ -19,23 +19,34 @@ sealed interface Phase {
      * @param part the first part that the server has not taken yet
      * @param rest the parts after it
      * @param from the version of the server for which it was made
-     * @param edits the count of the local changes that it includes
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Uploading(byte[] part, List<byte[]> rest, VersionVector from, long edits, long doneBytes, long totalBytes)
+    record Uploading(
+            byte[] part, List<byte[]> rest, VersionVector from, UploadPlan plan, long doneBytes, long totalBytes)
             implements Phase {
 
         /** Returns the beginning of an upload with one or more parts. */
-        static Uploading of(List<byte[]> parts, VersionVector from, long edits) {
+        static Uploading of(UploadPlan plan, VersionVector from) {
+            List<byte[]> parts = plan.parts();
             long bytes = parts.stream().mapToLong(each -> each.length).sum();
-            return new Uploading(parts.get(0), tail(parts), from, edits, 0, bytes);
+            return new Uploading(parts.get(0), tail(parts), from, plan.withoutParts(), 0, bytes);
+        }
+
+        /** Returns the count of the local changes that it includes. */
+        long edits() {
+            return plan.edits();
+        }
+
+        /** Returns whether the present part tries held-back entries again. */
+        boolean isAttempt() {
+            return rest.size() < plan.partsOfAttempt();
         }
 
         /** Returns what follows when the present part is done. */
         Phase next() {
             return rest.isEmpty()
                     ? IDLE
-                    : new Uploading(rest.get(0), tail(rest), from, edits, doneBytes + part.length, totalBytes);
+                    : new Uploading(rest.get(0), tail(rest), from, plan, doneBytes + part.length, totalBytes);
         }
 
         /* This is a copy, so that the parts which are done do not stay in memory. */

@@ -26,6 +26,8 @@ final class Reasons {
     static final SyncReason LEFT = new SyncReason(Kind.RESET, "it was left");
     static final SyncReason DROPPED_BY_ANOTHER =
             new SyncReason(Kind.RESET, "another program has removed it from the device");
+    static final SyncReason OTHER_PROGRAM =
+            new SyncReason(Kind.OTHER, "another program on the same store is busy with the unsent changes");
     static final SyncReason CLOSED = new SyncReason(Kind.CLOSED, "the spaces are closed");
     static final SyncReason LATER = new SyncReason(Kind.SERVER_CANNOT_STORE, "the server cannot serve the space now");
     static final SyncReason NOT_STORED =

@@ -4,11 +4,17 @@ package org.crdt4j.spaces.client;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
@@ -66,7 +72,10 @@ final class Receipts {
         }
 
         private boolean hasOneOf(CausalContext others) {
-            return events.minus(others).size() < events.size();
+            boolean[] isFound = {false};
+            events.forEachInterval((origin, first, last) ->
+                    isFound[0] |= others.covers(origin, first) || others.alikeUntil(origin, first, last) < last);
+            return isFound[0];
         }
     }
 
@@ -146,20 +155,50 @@ final class Receipts {
         track.post(() -> track.client.rounds.publish(track));
     }
 
-    /**
-     * Gives the receipts that have one of some events their successors too. This counts as a local change, so they wait for an upload that takes
-     * its count of the local changes after this call. Any thread may call it under the lock of the replica.
-     */
-    void moved(CausalContext events, CausalContext successors) {
-        long edit = track.edited();
+    /** Fails the receipts of entries that are set aside. Their other entries go on. Thread-safe. */
+    void setAside(List<Reissued.Piece<SyncReason>> pieces) {
+        MutableCausalContext entries = new MutableCausalContext();
+        pieces.forEach(piece -> entries.addAll(piece.entries()));
+        CausalContext all = entries.snapshot();
+        Function<Receipt, Throwable> failures = receipt -> new SyncException(
+                track.space,
+                pieces.stream()
+                        .filter(piece -> receipt.hasOneOf(piece.entries()))
+                        .findFirst()
+                        .orElseThrow()
+                        .reason(),
+                !all.covers(receipt.events));
         synchronized (this) {
-            for (Receipt receipt : waiting.keys(each -> each.hasOneOf(events))) {
-                receipt.events = receipt.events.join(successors);
-                receipt.lastEdit = edit;
-                receipt.stage = receipt.stage == Stage.COVERED ? Stage.WAITING : receipt.stage;
+            waiting.fail(receipt -> receipt.hasOneOf(all), failures, this::afterStatus);
+        }
+    }
+
+    /**
+     * Lets the receipts of entries follow them to their new events. This counts as a local change, so they wait for an upload that takes its
+     * count of the local changes after this call. Any thread may call it under the lock of the replica.
+     */
+    void moved(List<Reissued.Move> moves) {
+        long edit = track.edited();
+        NavigableMap<Dot, Reissued.Move> byEvent = new TreeMap<>();
+        moves.forEach(
+                move -> byEvent.put(new Dot(move.from().origin(0), move.from().intervals(0)[0]), move));
+        synchronized (this) {
+            for (Receipt receipt : waiting.keys(each -> !moves.isEmpty())) {
+                receipt.events.forEachInterval((origin, first, last) -> byEvent.subMap(
+                                new Dot(origin, first), true, new Dot(origin, last), true)
+                        .values()
+                        .forEach(move -> follow(receipt, move, edit)));
             }
         }
         track.considerSoon();
+    }
+
+    private static void follow(Receipt receipt, Reissued.Move move, long edit) {
+        receipt.events = receipt.events
+                .minus(move.to().isEmpty() ? move.to() : move.from())
+                .join(move.to());
+        receipt.lastEdit = edit;
+        receipt.stage = receipt.stage == Stage.COVERED ? Stage.WAITING : receipt.stage;
     }
 
     /** Takes the news that the device has stored the changes of a receipt. Returns whether that needs a request of its own. */

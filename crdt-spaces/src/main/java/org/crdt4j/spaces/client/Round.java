@@ -90,22 +90,23 @@ final class Round {
         track.retries.triedEdits = edits;
         track.retries.triedFrom = server;
         track.receipts.cover();
-        List<byte[]> parts = new ArrayList<>();
+        UploadPlan[] upload = {UploadPlan.nothing(edits)};
         boolean isAhead = client.spaces.use(track.space, loaded -> {
             long position = loaded.head().position();
             VersionVector version = loaded.replica().version();
             if (track.mayWrite && OwnDefaults.needsNewerServer(client, server, version)) {
                 track.refuse(OwnDefaults.OLD_SERVER);
             } else if (track.mayWrite) {
-                track.retries.triedEdits = UploadParts.plan(client, track, loaded, server, parts);
+                upload[0] = UploadParts.plan(track, loaded, server);
+                track.retries.triedEdits = upload[0].edits();
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(Reasons.READ_ONLY);
             } else if (!OwnDefaults.coversTheRest(server, version)) {
                 return true;
             }
-            if (parts.isEmpty() && track.refusal() == null) {
-                track.sent(edits);
-                if (!track.heldBack.hasInitialContent()) { // or the next start would not send it
+            if (upload[0].parts().isEmpty() && track.refusal() == null) {
+                track.sentEdits = edits;
+                if (track.heldBack.refusedContent().isEmpty()) { // or the next start would not send it
                     client.cursors.move(track, track.cursor.withSentUpTo(position));
                 }
                 loaded.allSent();
@@ -114,8 +115,8 @@ final class Round {
         });
         if (isAhead) { // a read-only client may not upload lost data, so it starts again
             restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
-        } else if (!parts.isEmpty()) {
-            track.upload(parts, server, track.retries.triedEdits); // with the changes made during the planning
+        } else if (!upload[0].parts().isEmpty()) {
+            track.upload(upload[0], server); // with the changes made during the planning
             if (server.isEmpty()) {
                 client.cursors.save(track); // without the generation, a restart might upload into a recreated space
             }
@@ -144,35 +145,33 @@ final class Round {
 
     private void send(Frame.Sync sync) {
         int most = client.connection.maxMessageBytes();
-        if (part.length > most / 2 && Frames.encode(sync).length > most) {
-            Work work = track.heldBack.workIn(part);
-            if (work == null) {
-                track.refuse(UploadParts.tooLarge(client, part.length));
+        Phase.Uploading upload = track.phase() instanceof Phase.Uploading now ? now : null;
+        if (upload != null && part.length > most / 2 && Frames.encode(sync).length > most) {
+            if (upload.isAttempt()) {
+                upload.plan().included().forEach(track.heldBack::notTaken);
+                track.dropUpload();
             } else {
-                track.heldBack.notTaken(work);
-                track.partDone();
+                track.refuse(UploadParts.tooLarge(client, part.length));
             }
             track.isOutdated = true;
             client.rounds.ended(this, true);
-        } else {
-            awaitsAnswer = true;
-            offeredBefore = track.offeredEdits;
-            if (track.phase() instanceof Phase.Uploading upload) {
-                track.offeredEdits = upload.edits();
-            }
-            List<Frame> frames = new ArrayList<>();
-            changes.announce(frames);
-            if (part.length > 0 && track.heldBack.workIn(part) == null && client.connection.supports(Capability.RULE)) {
-                if (track.refused.bringsBackOnly) {
-                    frames.add(new Frame.BringsBack(track.space));
-                }
-                if (!track.refused.isAsMade) {
-                    frames.add(new Frame.OfState(track.space));
-                }
-            }
-            frames.add(sync);
-            requests.send(this, frames, part.length);
+            return;
         }
+        awaitsAnswer = true;
+        offeredBefore = track.offeredEdits;
+        track.offeredEdits = upload == null ? offeredBefore : upload.edits();
+        List<Frame> frames = new ArrayList<>();
+        changes.announce(frames);
+        if (upload != null && client.connection.supports(Capability.RULE)) {
+            if (upload.plan().bringsBackOnly() && !upload.isAttempt()) {
+                frames.add(new Frame.BringsBack(track.space));
+            }
+            if (!upload.plan().isAsMade()) {
+                frames.add(new Frame.OfState(track.space));
+            }
+        }
+        frames.add(sync);
+        requests.send(this, frames, part.length);
     }
 
     /** Takes the reason for a delay, or for the answer that follows. */
@@ -236,7 +235,7 @@ final class Round {
             List<byte[]> messages = changes.messages(ReplicaLog.of(loaded.replica()));
             /* first, so that it is in the commit of the changes */
             client.cursors.move(track, new Cursor(loaded.head().generation(), signed, Frame.NO_TAG, before.sentUpTo()));
-            String problem = messages.isEmpty() ? null : OwnDefaults.receive(client, loaded, messages, server);
+            String problem = messages.isEmpty() ? null : OwnDefaults.receive(track, loaded, messages, server);
             if (!loaded.replica().version().covers(server)) {
                 throw new IllegalStateException(
                         "the changes of the server cannot be applied" + (problem == null ? "" : ": " + problem));
@@ -254,24 +253,18 @@ final class Round {
 
     private void finish(Frame.State answer, VersionVector server) {
         HeldBlocks.discard(client, track);
-        track.heldBack.answered(client, track, server);
-        Work work = track.heldBack.workIn(part);
+        track.heldBack.answered(track, server);
+        client.shelf.followSteps(track);
         boolean hasGoneBack = track.server != null && !server.covers(track.server);
         boolean mayWrite = answer.verdict() != Frame.Verdict.READ_ONLY;
+        boolean isRefusal = mayWrite && answer.verdict() != Frame.Verdict.WRITABLE;
         if (mayWrite != track.mayWrite || hasGoneBack) {
             track.liftRefusal();
             track.dropUpload();
-        } else if (work != null) {
-            if (!workAnswered(work, answer, server)) {
-                client.rounds.ended(this, true);
-                return;
-            }
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY && !track.wasTooEarly) {
             track.dropUpload(); // the next one has the server's time
-        } else if (answer.verdict() == Frame.Verdict.TOO_EARLY) {
-            track.refuse(refusalIn(answer));
-        } else if (answer.verdict() == Frame.Verdict.REFUSED) {
-            if (!track.refused.take(client, track, server, named, refusalIn(answer))) {
+        } else if (isRefusal && track.phase() instanceof Phase.Uploading upload) {
+            if (!new Refusals(track, upload, server, named, refusalIn(answer)).take()) {
                 client.rounds.ended(this, true);
                 return;
             }
@@ -298,20 +291,6 @@ final class Round {
             client.cursors.move(track, track.cursor.withTag(answer.tag()));
         }
         client.rounds.ended(this, true);
-    }
-
-    /* Work that the server has taken is gone by now. Only a rule refuses it for good. Returns false if the space had to leave the device. */
-    private boolean workAnswered(Work work, Frame.State answer, VersionVector server) {
-        if (!named.isEmpty() && refusalIn(answer).kind() == SyncReason.Kind.RULE) {
-            track.refused.isAsMade = true;
-            track.heldBack.lost(track, work, refusalIn(answer));
-            client.shelf.discard(List.of(work)); // it is set aside like any other change that a rule refuses
-            return track.refused.take(client, track, server, named, refusalIn(answer));
-        } else if (client.shelf.of(track.space).contains(work)) {
-            track.heldBack.notTaken(work);
-        }
-        track.partDone();
-        return true;
     }
 
     private void partStored(VersionVector server) {
@@ -398,6 +377,10 @@ final class Round {
         }
         try {
             step.run();
+        } catch (Step.Postponed postponed) {
+            track.startOver();
+            pause(Reasons.OTHER_PROGRAM);
+            client.rounds.ended(this, false);
         } catch (RuntimeException failure) {
             Level level = track.failures == 0 ? Level.WARNING : Level.DEBUG;
             Client.LOGGER.log(level, "space '" + track.space + "' cannot be synchronised now", failure);

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.OwnChanges;
@@ -43,7 +44,6 @@ final class Shelf {
     private static final String CHANGES = "changes of ";
     private static final String SURROUNDINGS = "surroundings of ";
     private static final String REVOCATION = "revocation of ";
-    private static final String TURN = "last withdrawal";
     private static final int PAGE = 500;
 
     private final Client client;
@@ -130,14 +130,35 @@ final class Shelf {
                 .toList();
     }
 
-    /** Reads what another program has held back or discarded in a space. Returns whether there is any such change. */
-    synchronized boolean followOthers(String space) {
+    /** Returns the work of a space that is listed or discarded. */
+    List<Work> withDiscarded(String space) {
+        return bySpace.getOrDefault(space, List.of());
+    }
+
+    /** Reads what another program has done to the work of a space. Returns whether it has done anything. */
+    synchronized boolean followOthers(Track track) {
         List<Work> all = stored();
-        boolean differs = !new HashSet<>(inSpace(space, all)).equals(new HashSet<>(inSpace(space)));
-        if (differs) {
+        Set<Work> now =
+                all.stream().filter(work -> work.space().equals(track.space)).collect(Collectors.toSet());
+        Set<Work> known = new HashSet<>(withDiscarded(track.space));
+        if (!now.equals(known)) {
             show(all);
         }
-        return differs;
+        return !now.equals(known);
+    }
+
+    /** Gives the futures of a space the outcomes of steps that another program has taken. The server confirms emptied events like any others. */
+    void followSteps(Track track) {
+        if (track.receipts.isEmpty() || client.spaces.deviceStore().isExclusive()) {
+            return;
+        }
+        long number = LastStep.of(lastStep(track.space)).number();
+        if (number != track.knownStep) {
+            track.knownStep = number;
+            load();
+            withDiscarded(track.space)
+                    .forEach(work -> track.receipts.fail(work.entries(), work.reason(), work.isHeldBack()));
+        }
     }
 
     boolean awaitsAccess(String space) {
@@ -161,36 +182,39 @@ final class Shelf {
     /** Stores changes of a space that the server does not have. A repeated call with the same key replaces the work. */
     void keep(String space, String key, SyncReason reason, int generation, OwnChanges changes) {
         Edit edit = new Edit();
-        edit.add(space, key, reason, generation, changes, Work.Place.ASIDE);
+        edit.add(space, key, generation, new Piece(CausalContext.empty(), reason, changes, Work.Place.ASIDE));
         write(edit);
     }
 
-    /** Work that is to be {@linkplain Work#isHeldBack held back}. */
-    record Piece(String key, SyncReason reason, OwnChanges changes) {}
+    /** Work that is to be stored, with the events that it had in the queue. */
+    record Piece(CausalContext entries, SyncReason reason, OwnChanges changes, Work.Place place) {}
 
-    /** Returns a value that changes whenever a program holds work back. */
-    byte @Nullable [] turn() {
-        return client.spaces.deviceStore().mark(Secrets.SPACE, TURN);
+    /** Returns the mark of the {@link LastStep} in a space. */
+    byte @Nullable [] lastStep(String space) {
+        return client.spaces.deviceStore().mark(Secrets.SPACE, LastStep.markOf(space));
     }
 
     /**
-     * Like {@link #keep}, for pieces of work that are held back. They take the place of some earlier ones.
+     * Stores the work of a step in one commit, in place of some earlier work.
      *
-     * @return false, with nothing changed, if the {@linkplain #turn turn} is over. Another program may have repeated the same changes
+     * @param before the mark of the last step when this one began
+     * @return false, with nothing changed, if another program has taken a step since
      */
     @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
-    boolean holdBack(byte @Nullable [] turn, String space, int generation, List<Piece> pieces, List<Work> replaced) {
+    boolean record(Track track, byte @Nullable [] before, LastStep step, List<Piece> pieces, List<Work> replaced) {
         Edit edit = new Edit();
         replaced.forEach(edit::remove);
-        pieces.forEach(each -> edit.add(space, each.key, each.reason, generation, each.changes, Work.Place.HELD_BACK));
-        edit.marks.put(
-                TURN,
-                new Output()
-                        .count(turn == null ? 1 : new Input(turn).count() + 1)
-                        .toBytes());
+        for (Piece piece : pieces) {
+            String key =
+                    "refused " + piece.entries.origin(0) + " " + piece.entries.intervals(0)[0];
+            edit.add(track.space, key, track.cursor.signed().generation(), piece);
+        }
+        String mark = LastStep.markOf(track.space);
+        edit.marks.put(mark, step.toBytes());
         Store store = client.spaces.deviceStore();
-        boolean isWritten = store.mark(Secrets.SPACE, Secrets.generation(store), TURN, turn, edit.marks);
+        boolean isWritten = store.mark(Secrets.SPACE, Secrets.generation(store), mark, before, edit.marks);
         if (isWritten) {
+            track.knownStep = track.knownStep == step.number() - 1 ? step.number() : track.knownStep;
             show(edit);
         }
         return isWritten;
@@ -233,10 +257,8 @@ final class Shelf {
         edit.add(
                 track.space,
                 "generation " + head.generation(),
-                reason,
                 track.cursor.signed().generation(),
-                changes,
-                Work.Place.ASIDE);
+                new Piece(CausalContext.empty(), reason, changes, Work.Place.ASIDE));
         if (reason.kind() == SyncReason.Kind.NO_ACCESS) { // for other programs, which may have unstored changes
             Output generations = new Output()
                     .count(head.generation())
@@ -264,15 +286,24 @@ final class Shelf {
         private final Map<String, byte @Nullable []> marks = new HashMap<>();
         private final List<Work> written = new ArrayList<>();
 
-        private void add(
-                String space, String key, SyncReason reason, int generation, OwnChanges changes, Work.Place place) {
+        private void add(String space, String key, int generation, Piece piece) {
+            OwnChanges changes = piece.changes;
             if (changes.objects().isEmpty()) {
                 return;
             }
             String mark = PREFIX + UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8));
             Instant now = client.device.time().instant().truncatedTo(ChronoUnit.MILLIS);
             describe(new Work(
-                    mark, space, reason, now, generation, changes.from(), changes.to(), changes.objects(), place));
+                    mark,
+                    space,
+                    piece.reason,
+                    now,
+                    generation,
+                    changes.from(),
+                    changes.to(),
+                    changes.objects(),
+                    piece.place,
+                    piece.entries));
             marks.put(CHANGES + mark, Entries.pack(changes.messages()));
             marks.put(SURROUNDINGS + mark, Entries.pack(changes.surroundings()));
         }

@@ -34,7 +34,6 @@ final class Track {
     final Client client;
     final String space;
     final Receipts receipts = new Receipts(this);
-    final RefusedChanges refused = new RefusedChanges();
     final HeldBack heldBack = new HeldBack();
     final Observed<SyncReport> report;
     final Retries retries = new Retries();
@@ -102,6 +101,9 @@ final class Track {
 
     int failures;
     boolean wasTooEarly;
+
+    /** The number of the last step in the space of which this program knows the outcomes. */
+    long knownStep;
 
     UploadForm form = UploadForm.USUAL;
     private Phase phase = Phase.IDLE;
@@ -255,10 +257,10 @@ final class Track {
         return phase instanceof Phase.Refused now ? now.reason() : null;
     }
 
-    /** Begins an upload of one or more parts, which lead from a version of the server to some count of the local changes. */
-    void upload(List<byte[]> parts, VersionVector from, long count) {
-        phase = Phase.Uploading.of(parts, from, count);
-        receipts.cover(count);
+    /** Begins an upload of one or more parts for a version of the server. */
+    void upload(UploadPlan plan, VersionVector from) {
+        phase = Phase.Uploading.of(plan, from);
+        receipts.cover(plan.edits());
     }
 
     /** Records that the present part needs no further request. */
@@ -266,16 +268,10 @@ final class Track {
         if (phase instanceof Phase.Uploading upload) {
             phase = upload.next();
             if (!isUploading()) {
-                sent(upload.edits());
+                sentEdits = upload.edits();
                 form = UploadForm.USUAL;
             }
         }
-    }
-
-    /** Records that the server has some count of the local changes, apart from those that are held back. */
-    void sent(long count) {
-        heldBack.leftOut(client, this);
-        sentEdits = count;
     }
 
     /** Gives up the present upload. The next one is made from the server's version. */

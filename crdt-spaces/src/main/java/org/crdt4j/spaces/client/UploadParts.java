@@ -3,19 +3,21 @@ package org.crdt4j.spaces.client;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.replica.Withdrawal;
+import org.crdt4j.replica.UnsentQueue;
+import org.crdt4j.replica.queue.Entry;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.sync.SyncReason;
 
-/** Makes the upload of one space. Only the queue of its track calls it. */
+/** Makes the upload of one space. Used once, by the queue of its track, under the lock of the replica. */
 final class UploadParts {
 
     private static final int PART_BYTES = 256 << 10;
@@ -24,7 +26,24 @@ final class UploadParts {
     private static final int FRAME_BYTES = 1 << 10;
     private static final int FRAME_BYTES_OF_A_WRITER = 32;
 
-    private UploadParts() {}
+    private final Client client;
+    private final Track track;
+    private final Backlog backlog;
+    private final VersionVector server;
+    private final ReplicaLog log;
+    private final int partBytes;
+    private final int wholeBytes;
+
+    private UploadParts(Track track, LoadedSpace loaded, VersionVector server) {
+        this.track = track;
+        this.server = server;
+        client = track.client;
+        backlog = new Backlog(track, loaded, server);
+        log = ReplicaLog.of(loaded.replica());
+        int most = client.connection.maxMessageBytes();
+        partBytes = Math.min(PART_BYTES, most / 4);
+        wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * backlog.version.size();
+    }
 
     /** Returns the size above which the connected server takes no part, and therefore no value. */
     static int largest(Client client) {
@@ -40,94 +59,97 @@ final class UploadParts {
                         + client.connection.maxMessageBytes());
     }
 
-    /** Adds the parts that a server with some version lacks, or else refuses the track. Returns the count of the local changes then. */
-    static long plan(Client client, Track track, LoadedSpace loaded, VersionVector server, List<byte[]> parts) {
-        OptionalLong edits = OptionalLong.empty();
-        while (!edits.isPresent()) {
-            edits = ReplicaLog.of(loaded.replica())
-                    .atomically(() -> tryToPlan(client, track, loaded, server, parts)
-                            ? OptionalLong.of(track.edits.get())
-                            : OptionalLong.empty());
+    /** Returns what a server with some version lacks. It may refuse the track instead, and then returns no parts. */
+    static UploadPlan plan(Track track, LoadedSpace loaded, VersionVector server) {
+        Optional<UploadPlan> plan = Optional.empty();
+        while (plan.isEmpty()) {
+            plan = ReplicaLog.of(loaded.replica()).atomically(() -> new UploadParts(track, loaded, server).tryToPlan());
         }
-        return edits.getAsLong();
+        return plan.get();
     }
 
-    /* Returns false if it has held changes back. The log shows that only once the lock of the replica is free. */
-    private static boolean tryToPlan(
-            Client client, Track track, LoadedSpace loaded, VersionVector server, List<byte[]> parts) {
-        Obstacles obstacles = new Obstacles(client, track, loaded, server);
-        VersionVector beyondWaiting = track.heldBack.beyondWaiting(server, obstacles.unsent);
-        List<Work> inTheWay = obstacles.inTheWay();
-        List<Withdrawal.Change> tooLarge = obstacles.unsent.stream()
-                .filter(change ->
-                        change.isTooLarge() && !CausalContext.of(beyondWaiting).covers(change.events()))
-                .toList();
-        if (!inTheWay.isEmpty() || !tooLarge.isEmpty()) {
-            SyncReason reason = inTheWay.isEmpty()
-                    ? tooLarge(client, tooLarge.get(0).bytes())
-                    : inTheWay.get(0).reason();
-            Obstacles.Outcome outcome = inTheWay.isEmpty()
-                    ? obstacles.holdBack(Obstacles.eventsOf(tooLarge), reason)
-                    : obstacles.withdrawAgain(inTheWay);
-            if (outcome == Obstacles.Outcome.LEFT) {
+    /* Returns nothing if it has changed the queue. The log shows that only once the lock of the replica is free. */
+    private Optional<UploadPlan> tryToPlan() {
+        Step.dropUnfinished(backlog);
+        HeldBack.giveUpMissing(backlog);
+        track.heldBack.forgetContentIn(backlog.droppedContent());
+        List<Entry> tooLarge = backlog.waiting(Entry::isTooLarge);
+        if (tooLarge.isEmpty() && !backlog.isOutOfOrder()) {
+            return Optional.of(parts(false));
+        }
+        SyncReason reason =
+                tooLarge(client, tooLarge.isEmpty() ? 0 : tooLarge.get(0).bytes());
+        return switch (Refusals.holdBack(backlog, tooLarge, reason)) {
+            case TAKEN -> Optional.empty();
+            case NOT_IN_THE_WAY -> {
                 track.refuse(reason);
-                return true;
-            } else if (outcome == Obstacles.Outcome.HELD_BACK) {
-                return false;
+                yield Optional.of(UploadPlan.nothing(track.edits.get()));
             }
-        }
-        List<Work> leftOut = new ArrayList<>(obstacles.held);
-        leftOut.removeAll(inseparable(client, track, loaded, obstacles, Obstacles.beyond(beyondWaiting, leftOut)));
-        List<byte[]> work = track.heldBack.dueParts(client, track, loaded, beyondWaiting, leftOut);
-        addChanges(client, track, loaded, Obstacles.beyond(beyondWaiting, leftOut), parts);
-        parts.addAll(work);
-        return true;
+            case INSEPARABLE -> keepDiscarded() ? Optional.empty() : Optional.of(parts(true));
+        };
     }
 
-    /* Returns the held-back work without which the other changes cannot go up. The state of an object cannot leave any of its changes out. */
-    private static List<Work> inseparable(
-            Client client, Track track, LoadedSpace loaded, Obstacles obstacles, VersionVector from) {
-        if (obstacles.held.isEmpty()) {
-            return List.of();
+    private boolean keepDiscarded() {
+        List<Work> discarded = backlog.held.stream().filter(Work::isDiscarded).toList();
+        for (Work work : discarded) {
+            Client.LOGGER.log(
+                    Level.WARNING,
+                    "discarded work of space ''{0}'' cannot be separated from the other changes, and is held back again: call reset() to give it up",
+                    track.space);
+            client.shelf.describe(work.in(Work.Place.HELD_BACK));
         }
-        Set<String> changed = Withdrawal.of(loaded.replica()).changedSince(from);
-        List<Work> touched = obstacles.held.stream()
-                .filter(work -> !Collections.disjoint(work.objects(), changed))
-                .toList();
-        boolean isState = !touched.isEmpty()
-                && (track.form == UploadForm.STATE
-                        || ReplicaLog.of(loaded.replica())
-                                .uploadAsMade(
-                                        from,
-                                        PART_BYTES,
-                                        wholeBytes(client, loaded),
-                                        () -> client.spaces.storedMessages(track.space))
-                                .isEmpty());
-        return isState ? touched : touched.stream().filter(obstacles::isBuiltOn).toList();
+        return !discarded.isEmpty();
     }
 
-    private static int wholeBytes(Client client, LoadedSpace loaded) {
-        return client.connection.maxMessageBytes()
-                - FRAME_BYTES
-                - FRAME_BYTES_OF_A_WRITER * loaded.replica().version().size();
-    }
-
-    private static void addChanges(
-            Client client, Track track, LoadedSpace loaded, VersionVector from, List<byte[]> parts) {
-        int wholeBytes = wholeBytes(client, loaded);
-        int partBytes = Math.min(PART_BYTES, client.connection.maxMessageBytes() / 4);
-        ReplicaLog log = ReplicaLog.of(loaded.replica());
-        Supplier<List<byte[]>> stored = () -> client.spaces.storedMessages(track.space);
-        if ((client.connection.supports(Capability.RULE) || track.form == UploadForm.AS_MADE)
-                && track.form != UploadForm.STATE) {
-            parts.addAll(log.uploadAsMade(from, partBytes, wholeBytes, stored));
-        }
-        track.refused.planned(track, from, loaded.replica().version(), !parts.isEmpty());
-        if (parts.isEmpty()) {
+    private UploadPlan parts(boolean isOutOfOrder) {
+        boolean bringsBackOnly = !server.covers(backlog.confirmed) && backlog.hasNoContent();
+        Set<ReplicaId> included = isOutOfOrder ? heldOnChangedObjects(new HashSet<>()) : new HashSet<>();
+        VersionVector from = from(included).join(backlog.droppedContent());
+        boolean wantsAsMade = client.connection.supports(Capability.RULE) || track.form == UploadForm.AS_MADE;
+        boolean mayJoin = !wantsAsMade && from.equals(server); // nothing depends on whether the upload becomes a state
+        List<byte[]> parts = new ArrayList<>(mayJoin || track.form == UploadForm.STATE ? List.of() : asMade(from));
+        boolean isState = !mayJoin && parts.isEmpty() && !from.covers(backlog.version);
+        boolean isAsMade = !isState && (wantsAsMade || from.covers(backlog.version));
+        if (!isAsMade) {
+            VersionVector base = isState ? from(heldOnChangedObjects(included)) : from;
+            parts.clear();
             parts.addAll(
                     track.form == UploadForm.STATE
-                            ? log.uploadOfState(from, partBytes, wholeBytes)
-                            : log.upload(from, partBytes, wholeBytes, stored));
+                            ? log.uploadOfState(base, partBytes, wholeBytes)
+                            : log.upload(base, partBytes, wholeBytes, backlog::stored));
         }
+        Set<ReplicaId> due = isState || !included.isEmpty() ? Set.of() : track.heldBack.due(backlog);
+        List<byte[]> attempt = due.isEmpty() ? List.of() : asMade(backlog.without(due));
+        if (attempt.isEmpty() && !due.isEmpty() && parts.isEmpty()) { // an entry needs several messages
+            isAsMade = false;
+            attempt = log.uploadOfState(from(heldOnChangedObjects(due)), partBytes, wholeBytes);
+        }
+        included.addAll(attempt.isEmpty() ? Set.of() : due);
+        parts.addAll(attempt);
+        return new UploadPlan(parts, attempt.size(), included, isAsMade, bringsBackOnly, track.edits.get());
+    }
+
+    private List<byte[]> asMade(VersionVector from) {
+        return log.uploadAsMade(from, partBytes, wholeBytes, backlog::stored);
+    }
+
+    /* returns the version of the server as if it had all that is held back, except for some identities */
+    private VersionVector from(Set<ReplicaId> included) {
+        return server.join(backlog.leftOut().meet(backlog.without(included)));
+    }
+
+    /* Adds the held-back identities that share an object with the rest of an upload. A state cannot leave out any change of its objects. */
+    private Set<ReplicaId> heldOnChangedObjects(Set<ReplicaId> included) {
+        for (int before = -1; before < included.size() && !backlog.leftOut().isEmpty(); ) {
+            before = included.size();
+            Set<String> changed = UnsentQueue.of(backlog.loaded.replica()).changedSince(from(included));
+            backlog.held.stream()
+                    .filter(work -> !Collections.disjoint(work.objects(), changed))
+                    .forEach(work -> included.add(work.identity()));
+            if (!Collections.disjoint(track.heldBack.objectsOfRefusedContent().keySet(), changed)) {
+                included.addAll(track.heldBack.refusedContent().origins());
+            }
+        }
+        return included;
     }
 }

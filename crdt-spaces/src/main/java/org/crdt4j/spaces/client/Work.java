@@ -24,6 +24,7 @@ import org.crdt4j.spaces.sync.SyncReason;
  * @param base the version on which the changes were made
  * @param end the version to which they lead
  * @param place where they are
+ * @param entries the events that they had in the queue, if a {@link Step} has taken them out of it
  */
 record Work(
         String mark,
@@ -34,15 +35,18 @@ record Work(
         VersionVector base,
         VersionVector end,
         Set<String> objects,
-        Place place) {
+        Place place,
+        CausalContext entries) {
 
+    /* Format 2 adds the entries. Its held-back work may also have several pushes. */
     private static final int FORMAT = 1;
+    private static final int FORMAT_WITH_ENTRIES = 2;
 
     /** Where the changes of some work are. */
     enum Place {
         /** They have left their space. */
         ASIDE,
-        /** They are in their space, as the only push of their identity, which uploads leave out until the server can take it. */
+        /** They are in their space, under an identity of their own, which uploads leave out until the server can take it. */
         HELD_BACK,
         /** They were held back, and the application has discarded them. They leave their space once the server has said that it lacks them. */
         DISCARDED
@@ -58,18 +62,22 @@ record Work(
         return place == Place.DISCARDED;
     }
 
-    /** Returns the events of the changes. */
-    CausalContext events() {
-        return CausalContext.of(end).minus(CausalContext.of(base));
+    /** Returns the identity of work that is or was held back. */
+    ReplicaId identity() {
+        return end.origins().stream()
+                .filter(origin -> end.get(origin) > base.get(origin))
+                .findFirst()
+                .orElseThrow();
     }
 
-    /** Returns the identity that has made work which is or was held back. */
-    ReplicaId identity() {
-        return events().origin(0);
+    /** Returns the last event of that identity. */
+    VersionVector lastEvent() {
+        ReplicaId identity = identity();
+        return VersionVector.of(identity, end.get(identity));
     }
 
     Work in(Place newPlace) {
-        return new Work(mark, space, reason, time, generation, base, end, objects, newPlace);
+        return new Work(mark, space, reason, time, generation, base, end, objects, newPlace, entries);
     }
 
     /** Whether it is sent when the user may write to its space again. */
@@ -79,24 +87,29 @@ record Work(
 
     /** Returns this work as one that is not held back. */
     Work withReason(SyncReason newReason) {
-        return new Work(mark, space, newReason, time, generation, base, end, objects, Place.ASIDE);
+        return new Work(mark, space, newReason, time, generation, base, end, objects, Place.ASIDE, entries);
     }
 
     byte[] toBytes() {
-        Output out = new Output().count(FORMAT).text(space).reason(reason);
+        Output out = new Output()
+                .count(entries.isEmpty() ? FORMAT : FORMAT_WITH_ENTRIES)
+                .text(space)
+                .reason(reason);
         out.number(time.toEpochMilli()).count(generation + 1L);
         VersionDiff.between(VersionVector.empty(), base).write(out);
         VersionDiff.between(base, end).write(out);
         out.count(objects.size());
         objects.forEach(out::text);
-        return out.count(PLACES.indexOf(place)).toBytes();
+        out.count(PLACES.indexOf(place));
+        return (entries.isEmpty() ? out : out.events(entries)).toBytes();
     }
 
     static Work of(Store.Mark mark) {
         try {
             Input in = new Input(mark.value());
-            if (in.count() == FORMAT) {
-                return read(mark.name(), in, mark.value().length);
+            long format = in.count();
+            if (format == FORMAT || format == FORMAT_WITH_ENTRIES) {
+                return read(mark.name(), in, mark.value().length, format == FORMAT_WITH_ENTRIES);
             }
         } catch (CorruptDataException damaged) { // reported below
         }
@@ -104,7 +117,7 @@ record Work(
                 + "' is damaged, or was written by a newer version of crdt4j");
     }
 
-    private static Work read(String mark, Input in, int size) {
+    private static Work read(String mark, Input in, int size, boolean hasEntries) {
         String space = in.text(size);
         SyncReason reason = in.reason(size);
         Instant time = Instant.ofEpochMilli(in.number());
@@ -124,6 +137,7 @@ record Work(
                 base,
                 end,
                 Collections.unmodifiableSet(objects),
-                PLACES.get(in.count(PLACES.size() - 1)));
+                PLACES.get(in.count(PLACES.size() - 1)),
+                hasEntries ? in.events() : CausalContext.empty());
     }
 }

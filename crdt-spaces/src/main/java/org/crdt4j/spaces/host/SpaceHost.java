@@ -174,7 +174,7 @@ public final class SpaceHost implements Archive.Host {
     /** Returns the messages of a loaded space after its snapshot, with those that are not stored yet and without withdrawn content. */
     public List<byte[]> storedMessages(String space) {
         LoadedSpace loaded = spaces.cache.peek(space);
-        return loaded == null ? List.of() : new DeviceLog(store, loaded).changes();
+        return loaded == null ? List.of() : new DeviceLog(store, loaded, settings).changes();
     }
 
     /** Writes marks in one commit. */

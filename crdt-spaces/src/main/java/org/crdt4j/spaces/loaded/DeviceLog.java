@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.OwnChanges;
-import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.replica.Withdrawal;
+import org.crdt4j.replica.UnsentQueue;
+import org.crdt4j.replica.queue.Reissued;
+import org.crdt4j.replica.queue.Verdicts;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
@@ -20,8 +20,8 @@ import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All messages of a space on a device, including those that are not stored yet. It lets the client withdraw events that a server has refused.
- * The caller holds the lock of the space's replica while it creates and uses an instance.
+ * All messages of a space on a device, including those that are not stored yet. The unsent pushes among them are the queue of that space. The
+ * caller holds the lock of the space's replica while it creates and uses an instance.
  */
 public final class DeviceLog {
 
@@ -29,80 +29,76 @@ public final class DeviceLog {
     public static final long UNSENT_BYTES = 16 << 20;
 
     private final LoadedSpace loaded;
-    private final Withdrawal withdrawal;
-    private final List<byte[]> snapshot;
-    private final List<byte[]> changes = new ArrayList<>();
+    private final Settings settings;
+    private final UnsentQueue queue;
+    private final List<byte[]> messages = new ArrayList<>();
     private final List<byte[]> replacements = new ArrayList<>();
 
-    public DeviceLog(Store store, LoadedSpace loaded) {
+    public DeviceLog(Store store, LoadedSpace loaded, Settings settings) {
         this.loaded = loaded;
-        withdrawal = Withdrawal.of(loaded.replica());
+        this.settings = settings;
+        queue = UnsentQueue.of(loaded.replica());
         Unconfirmed.Batch open = loaded.unconfirmed.batch(); // first, since it may be stored meanwhile
         Store.Log log = store.read(loaded.name(), 0);
         Store.Snapshot state = log.snapshot();
-        snapshot = state == null ? List.of() : Entries.unpack(state.data());
+        messages.addAll(state == null ? List.of() : Entries.unpack(state.data()));
         log.entries().forEach(entry -> add(entry.author(), Entries.unpack(entry.data())));
         if (open != null) {
             open.runs().forEach(run -> add(run.author(), run.messages()));
         }
     }
 
-    private void add(@Nullable String author, List<byte[]> messages) {
-        (LogRead.REPLACEMENTS.equals(author) ? replacements : changes).addAll(messages);
+    private void add(@Nullable String author, List<byte[]> some) {
+        (LogRead.REPLACEMENTS.equals(author) ? replacements : messages).addAll(some);
     }
 
-    /** Returns the messages without the content of withdrawn events. Those of the snapshot are included, since it may end with unsent pushes. */
+    /** Includes messages that the replica is about to receive. */
+    public void expect(List<byte[]> arriving) {
+        messages.addAll(arriving);
+    }
+
+    /** Returns the messages with the replacements in their places. Those of the snapshot are included, since it may end with unsent pushes. */
     public List<byte[]> changes() {
-        return withdrawal.replacing(replacements).apply(asWritten());
+        return queue.replacing(replacements).apply(messages);
     }
 
     /** Returns what tells the changes of the user from the content around them. It can still be used after the store has deleted the space. */
-    public OwnChanges.Sources sources(Settings settings, List<byte[]> notes) {
-        return new OwnChanges.Sources(
-                withdrawal.replacing(replacements).apply(asWritten()), notes, settings.replica(loaded.name()));
+    public OwnChanges.Sources sources(List<byte[]> notes) {
+        return new OwnChanges.Sources(changes(), notes, settings.replica(loaded.name()));
     }
 
-    private List<byte[]> asWritten() {
-        return Stream.concat(snapshot.stream(), changes.stream()).toList();
+    /** Issues the queue again, and changes nothing; see {@link UnsentQueue#reissue}. */
+    public <R> Optional<Reissued<R>> reissue(
+            VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
+        return queue.reissue(log(), confirmed, verdicts, identities);
     }
 
-    /** Finds the pushes of some refused events and of those that depend on them; empty if the log no longer has the unsent ones singly. */
-    public Optional<Withdrawal.Plan> plan(CausalContext unsent, List<CausalContext> refused, boolean areSentLater) {
-        return withdrawal.plan(withdrawal.replacing(replacements).apply(asWritten()), unsent, refused, areSentLater);
-    }
-
-    /** Makes the changes of a plan again under new identities, except those of some events, and changes nothing. Empty if their types cannot do that. */
-    public Optional<List<Withdrawal.Repetition>> repeat(
-            Withdrawal.Plan plan, CausalContext givenUp, Settings settings, Supplier<ReplicaId> identities) {
-        try (Replica empty = settings.replica(loaded.name()).open()) {
-            return withdrawal.repeat(plan, givenUp, changes(), empty, identities);
-        }
-    }
-
-    /** Takes the events of a plan out of the space, and has the store record that. */
-    public void withdraw(Withdrawal.Plan plan, Settings settings) {
-        replacements.addAll(plan.replacements());
-        long unused = loaded.unconfirmed.receive(LogRead.REPLACEMENTS, log -> {
-            rewind(settings);
-            log.addAll(plan.replacements());
+    /**
+     * Applies the result of a step to the space, and has the store record it in one commit. No reader sees a part of it.
+     *
+     * @param reception applies and stores the {@linkplain #expect expected} messages
+     */
+    public void apply(Reissued<?> step, Runnable reception) {
+        messages.addAll(step.additions());
+        replacements.addAll(step.replacements());
+        long unused = loaded.unconfirmed.receive(LogRead.REPLACEMENTS, stored -> {
+            follow(step.replacements());
+            stored.addAll(step.replacements());
         });
-    }
-
-    /** Like the other form, and stores the pushes that repeat the changes in the same commit. No reader sees the space without them. */
-    public void withdraw(Withdrawal.Plan plan, List<byte[]> repetitions, Settings settings) {
-        changes.addAll(repetitions);
-        withdraw(plan, settings);
-        boolean unused = loaded.addMessages(stored -> {
+        reception.run();
+        boolean unusedToo = loaded.addMessages(stored -> {
             ReplicaLog.of(loaded.replica())
-                    .replay(repetitions); // the objects have them already, but the version does not
-            stored.addAll(repetitions);
+                    .replay(step.additions()); // the objects have them already, but the version does not
+            stored.addAll(step.additions());
         });
     }
 
-    /** Takes all events that the log has replacements for out of the space. */
-    void rewind(Settings settings) {
-        try (Replica empty = settings.replica(loaded.name()).open()) {
-            withdrawal.apply(asWritten(), replacements, empty);
-        }
+    /** Gives the objects of some replacements the content that they have in this log. */
+    void follow(List<byte[]> selected) {
+        queue.follow(log(), selected);
+    }
+
+    private UnsentQueue.Log log() {
+        return new UnsentQueue.Log(messages, replacements, settings.replica(loaded.name()));
     }
 }

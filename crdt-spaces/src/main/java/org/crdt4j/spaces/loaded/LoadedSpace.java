@@ -595,7 +595,7 @@ public final class LoadedSpace extends Cached {
     void followWithdrawals(LogRead read, Store store) {
         if (settings.isClient() && read.hasReplacements() && !isStale()) {
             ReplicaLog.of(replica).atomically(() -> {
-                new DeviceLog(store, this).rewind(settings);
+                new DeviceLog(store, this, settings).follow(read.replacements());
                 return true;
             });
         }

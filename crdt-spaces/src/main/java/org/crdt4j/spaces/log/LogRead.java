@@ -9,7 +9,7 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.replica.Withdrawal;
+import org.crdt4j.replica.UnsentQueue;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +111,11 @@ public final class LogRead {
         return last;
     }
 
+    /** Returns the pushes in these entries that take the places of earlier ones. */
+    public List<byte[]> replacements() {
+        return replacements;
+    }
+
     /** Whether a device has withdrawn events in these entries. */
     public boolean hasReplacements() {
         return !replacements.isEmpty();
@@ -120,7 +125,7 @@ public final class LogRead {
     public List<byte[]> messages(Replica replica) {
         List<byte[]> all =
                 parts.stream().flatMap(part -> part.messages.stream()).toList();
-        return Withdrawal.of(replica).replacing(replacements).apply(all);
+        return UnsentQueue.of(replica).replacing(replacements).apply(all);
     }
 
     /** Lets go of the messages, which must not be used afterwards. */
@@ -131,7 +136,7 @@ public final class LogRead {
     /** Applies all that a replica takes; returns null if that is everything. */
     public @Nullable Refused applyTo(Replica replica) {
         List<Part> left = new ArrayList<>(0);
-        UnaryOperator<List<byte[]>> replacing = Withdrawal.of(replica).replacing(replacements);
+        UnaryOperator<List<byte[]>> replacing = UnsentQueue.of(replica).replacing(replacements);
         for (Part written : parts) {
             Part part = new Part(written.after, replacing.apply(written.messages));
             if (Replay.apply(replica, part.messages) != null) {

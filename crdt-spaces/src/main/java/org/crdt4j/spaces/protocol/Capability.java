@@ -19,6 +19,9 @@ public enum Capability {
 
     /** The server may name in a {@link Frame.Refused} the changes whose types or classes it does not know. */
     UNREADABLE(22),
+
+    /** The client issues its later changes again without a refused one, so the server judges each of them in that form. */
+    REISSUES(23),
     /** The server may send {@link Frame.Reason}. */
     REASONS(0),
 

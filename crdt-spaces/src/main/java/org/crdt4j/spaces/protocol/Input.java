@@ -105,7 +105,7 @@ public final class Input {
         return new SyncReason(kind, text(mostBytes));
     }
 
-    CausalContext events() {
+    public CausalContext events() {
         MutableCausalContext events = new MutableCausalContext();
         for (long left = count(); left > 0; left--) {
             ReplicaId origin = new ReplicaId(number(), count(Integer.MAX_VALUE));

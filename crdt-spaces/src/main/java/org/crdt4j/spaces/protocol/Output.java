@@ -61,7 +61,7 @@ public final class Output {
         return text(reason.kind().name()).text(reason.message());
     }
 
-    Output events(CausalContext events) {
+    public Output events(CausalContext events) {
         int[] intervals = {0};
         events.forEachInterval((origin, first, last) -> intervals[0]++);
         count(intervals[0]);

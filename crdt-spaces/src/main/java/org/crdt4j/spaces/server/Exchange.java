@@ -201,7 +201,7 @@ final class Exchange {
             if (rule == null) {
                 claim.accept(part -> true);
                 loaded.accept(session.user().name(), upload, writers);
-            } else if (!isAccepted(new RuleCheck(hub, session.user().name(), rule, loaded, isAsMade)
+            } else if (!isAccepted(new RuleCheck(hub, session, rule, loaded, isAsMade)
                     .accept(upload, writers, broughtBack(version, vouched, reach), claim))) {
                 return;
             }

@@ -19,6 +19,7 @@ import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.UploadReview;
 import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.Upload;
@@ -43,12 +44,14 @@ final class RuleCheck {
     private final Function<Upload, Verdict> rule;
     private final LoadedSpace loaded;
     private final boolean isAsMade;
+    private final boolean reissues;
 
     /** Creates a check for one upload, of which it may be known that it has the changes as they were made. */
-    RuleCheck(Hub hub, String author, Function<Upload, Verdict> rule, LoadedSpace loaded, boolean isAsMade) {
+    RuleCheck(Hub hub, Session session, Function<Upload, Verdict> rule, LoadedSpace loaded, boolean isAsMade) {
         this.isAsMade = isAsMade;
         this.hub = hub;
-        this.author = author;
+        author = session.user().name();
+        reissues = isAsMade && session.supports(Capability.REISSUES);
         this.rule = rule;
         this.loaded = loaded;
     }
@@ -70,11 +73,11 @@ final class RuleCheck {
             long uploadsBefore = loaded.checkedUploads.get();
             boolean mayIgnoreServer = attempt >= ATTEMPTS_AGAINST_SERVER;
             BooleanSupplier standsAnyway = () -> mayIgnoreServer && loaded.checkedUploads.get() == uploadsBefore;
-            UploadReview review = UploadReview.begin(loaded.replica(), upload, writers, confirmed);
+            UploadReview review = UploadReview.begin(loaded.replica(), upload, writers, confirmed, reissues);
             Map<CausalContext, String> refused = review.ask(this::ask);
             if (refused.isEmpty()) {
                 whenAccepted.accept(part -> Arrays.equals(part, upload)
-                        || UploadReview.begin(loaded.replica(), part, writers, confirmed)
+                        || UploadReview.begin(loaded.replica(), part, writers, confirmed, reissues)
                                 .ask(this::ask)
                                 .isEmpty());
                 if (review.apply(accepted -> store(accepted, writers), standsAnyway)) {

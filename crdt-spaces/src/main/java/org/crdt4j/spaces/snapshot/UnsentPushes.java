@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.Withdrawal;
+import org.crdt4j.replica.UnsentQueue;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.loaded.DeviceLog;
@@ -23,9 +23,9 @@ final class UnsentPushes {
     private final Copies copies;
     private final String space;
     private final LogRead whole;
-    private final Withdrawal.Parts parts;
+    private final UnsentQueue.Parts parts;
 
-    private UnsentPushes(Copies copies, String space, LogRead whole, Withdrawal.Parts parts) {
+    private UnsentPushes(Copies copies, String space, LogRead whole, UnsentQueue.Parts parts) {
         this.copies = copies;
         this.space = space;
         this.whole = whole;
@@ -34,9 +34,9 @@ final class UnsentPushes {
 
     /** Returns those of a whole log; null if there are none, or if they are known only as a state or are not worth their size. */
     static @Nullable UnsentPushes of(Settings settings, String space, LogRead whole, VersionVector confirmed) {
-        Withdrawal.Parts parts;
+        UnsentQueue.Parts parts;
         try (Replica reader = settings.replica(space).open()) {
-            parts = Withdrawal.of(reader)
+            parts = UnsentQueue.of(reader)
                     .divide(whole.messages(reader), confirmed)
                     .orElse(null);
         }

@@ -52,7 +52,7 @@ public final class SyncException extends RuntimeException {
      * when it can, or that the server may have it already. The application must not repeat the change then, since it could count twice.
      *
      * <p>False means that the change is never sent: a rule has refused it, the space was reset or deleted, or the device has not stored it. A
-     * rule judges each transaction by itself, so use one {@code update} for changes that are to have one outcome.
+     * rule judges each transaction by itself, so the result is true if it has refused only some of those that the code has made.
      *
      * @return false only if it is certain that the change is never sent
      */

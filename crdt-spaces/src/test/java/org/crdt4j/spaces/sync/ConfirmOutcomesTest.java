@@ -86,7 +86,7 @@ final class ConfirmOutcomesTest {
         });
         done(inner.get(0));
         assertFails(Kind.RULE, false, inner.get(1));
-        assertFails(Kind.RULE, false, outer);
+        assertFails(Kind.RULE, true, outer); // repeating all of it would count the hours twice
         assertEquals(8, hoursAtServer());
     }
 

@@ -812,14 +812,24 @@ final class HeldBackTest {
     }
 
     @Test
-    void aTypeThatCannotRepeatAChangeKeepsItAndLosesNothing() {
+    void theOperationsOfAListWaitInTheirOrderWhileOtherObjectsGoUp() {
+        var seen = space.operations("seen", OpSequence.type());
+        done(space.sync().confirm(() -> seen.update(list -> list.add("first"))));
         offline(() -> {
-            space.operations("seen", OpSequence.type()).update(list -> list.add(GOLD));
+            var again = space.operations("seen", OpSequence.type());
+            List.of("second", GOLD, "removed", "last").forEach(value -> again.update(list -> list.add(value)));
+            again.update(list -> list.remove(3));
             space.text("note").append("hello");
         });
         assertWaits(Kind.CONFLICTING_CLASSES);
-        assertEquals(List.of(), setAside());
-        assertEquals("hello", upgrade(newer(endpoint -> endpoint)).text("note").toString());
+        assertEquals(List.of(Set.of("seen")), setAside());
+        assertEquals("hello", office().text("note").toString());
+        assertEquals(Optional.of(List.of("first", "second")), office().plainValue("seen"));
+        for (Space each : List.of(upgrade(newer(endpoint -> endpoint)), space)) {
+            assertEquals(
+                    List.of("first", "second", GOLD, "last"),
+                    each.operations("seen", OpSequence.type()).read(OpSequence::value));
+        }
     }
 
     @Test

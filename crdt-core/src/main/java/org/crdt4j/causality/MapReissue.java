@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.causality;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** {@linkplain Reissuable Issues} the delta of a map again, key by key. A key in which nothing is left to do is not listed. Used once. */
+final class MapReissue<K, S extends DotStore<S>> {
+
+    private final Versions<DotMap<K, S>> at;
+    private final Reissuing edit;
+    private final boolean isPartial;
+    private final List<K> keys = new ArrayList<>();
+    private final List<S> stores = new ArrayList<>();
+
+    private MapReissue(Versions<DotMap<K, S>> at, Reissuing edit, boolean isPartial) {
+        this.at = at;
+        this.edit = edit;
+        this.isPartial = isPartial;
+    }
+
+    static <K, S extends DotStore<S>> DotMap<K, S> of(DotMap<K, S> delta, Versions<DotMap<K, S>> at, Reissuing edit) {
+        MapReissue<K, S> result = new MapReissue<>(at, edit, delta.isPartial());
+        DotMap<K, S> own = result.adapted(delta);
+        for (int row = 0; row < own.size(); row++) {
+            result.add(own.key(row), own.store(row));
+        }
+        if (!delta.isPartial()) {
+            at.before().forEach((key, store) -> {
+                if (own.find(key) < 0) {
+                    result.add(key, store.bottom());
+                }
+            });
+            if (edit.hasDefaults(at.before()) && !edit.hasDefaults(at.after()) && !edit.hasNew(delta)) {
+                edit.removeDefaults(at.present());
+            }
+        }
+        return result.keys.isEmpty() && delta.isPartial()
+                ? DotMap.nothingTouched()
+                : DotMap.of(result.keys, result.stores, delta.isPartial());
+    }
+
+    /* All values of a map have one class, so the first one decides. */
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the value says which class the map has
+    private DotMap<K, S> adapted(DotMap<K, S> delta) {
+        for (int row = 0; row < delta.size(); row++) {
+            if (!delta.isEmpty(row)) {
+                return delta.store(row) instanceof DotFun<?> writes
+                                && writes.value(0) instanceof Reissuable.MapValue value
+                        ? value.adapted(delta, at, edit)
+                        : delta;
+            }
+        }
+        return delta;
+    }
+
+    private void add(K key, S own) {
+        K name = edit.names().keyOf(key);
+        S none = own.bottom();
+        Versions<S> place = new Versions<>(
+                Objects.requireNonNullElse(at.present().get(name), none),
+                Objects.requireNonNullElse(at.before().get(key), none),
+                Objects.requireNonNullElse(at.after().get(key), none));
+        long removals = edit.removals();
+        S store = edit.of(own, place);
+        if (!store.isEmpty() || (isPartial && edit.removals() > removals)) {
+            keys.add(name);
+            stores.add(store);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.causality;
+
+import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
+
+/**
+ * The content of a delta that can be issued again on another state than the one on which it was made. A device needs that when an earlier
+ * change is refused or held back, and when it exchanges its initial content for that of the server.
+ *
+ * <p>Every built-in store implements this interface, and so do the deltas of the counters without dots. Of a type that does not, a change
+ * stays as it is, and shares the outcome of the earlier changes that it may build on.
+ *
+ * @param <S> the class that implements it
+ */
+@InternalApi
+public interface Reissuable<S> {
+
+    /**
+     * Returns the content that does to the present state what this one did for its user. It names no event that the present state lacks.
+     *
+     * @param at the place of this content in each state
+     * @param edit gives the new dots their names, and collects the context of the delta
+     */
+    S reissued(Versions<S> at, Reissuing edit);
+
+    /** A delta without dots that has only what its own change has added, and so is right on every state. */
+    @InternalApi
+    interface SelfContained {
+
+        /** Returns whether that is true of this instance. */
+        default boolean isSelfContained() {
+            return true;
+        }
+    }
+
+    /** A value in a map that repeats parts of the value which it replaces, or whose meaning depends on the other values. */
+    @InternalApi
+    interface MapValue<V> {
+
+        /** Returns a delta of such a map with the values that it needs on the present state. The dots stay as they are. */
+        DotMap<String, DotFun<V>> adapted(
+                DotMap<String, DotFun<V>> delta, Versions<DotMap<String, DotFun<V>>> at, Reissuing edit);
+    }
+
+    /** An operation that refers to earlier ones in another way than by single dots, which are found without its help. */
+    @InternalApi
+    interface Operation<O> {
+
+        /** Returns this operation with other names in its ranges of dots. */
+        O renamed(UnaryOperator<CausalContext> names);
+
+        /** Returns whether this has no meaning without an earlier operation that it does not name. */
+        default boolean needs(O earlier) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.causality;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.crdt4j.annotation.InternalApi;
+import org.jspecify.annotations.Nullable;
+
+/** One edit of one object while it is {@linkplain Reissuable issued again}. It collects the context of the new delta. Not thread-safe. */
+@InternalApi
+public final class Reissuing {
+
+    /** Why the edit is issued. */
+    @InternalApi
+    public enum Purpose {
+        /** It goes to the server, without the edits that are held back or set aside. */
+        SEND,
+        /** It is held back, and follows all that is sent. It loses what later edits have removed. */
+        HOLD_BACK,
+        /** It is set aside, and is issued on an empty object, so that it can be read alone. */
+        SET_ASIDE,
+        /** It is initial content that the device gives up. Its elements take the names of equal ones in the content of the server. */
+        MATCH
+    }
+
+    /**
+     * The edit as it was made, and what is known of its object.
+     *
+     * @param events the numbers of its transaction
+     * @param context the context of its delta
+     * @param isDefault tells the identities of initial content
+     * @param heldBack the events of the edits that are held back
+     * @param memory lasts from the first attempt to issue this edit to the last
+     */
+    @InternalApi
+    public record Source(
+            DotCover events,
+            DotCover context,
+            NewNames names,
+            Predicate<ReplicaId> isDefault,
+            DotCover heldBack,
+            Map<Object, Object> memory) {}
+
+    private final Source source;
+    private final Purpose purpose;
+    private final ReplicaId author;
+    private final @Nullable IntFunction<Dot> events;
+    private final MutableCausalContext context = new MutableCausalContext();
+    private final List<Dot> needed = new ArrayList<>(0);
+    private long removals;
+    private boolean hasLostContent;
+    private boolean includesDefaults;
+
+    /**
+     * Begins an attempt.
+     *
+     * @param events returns the first of some number of new events of the author; null if the edit keeps its numbers
+     */
+    public Reissuing(Source source, Purpose purpose, ReplicaId author, @Nullable IntFunction<Dot> events) {
+        this.source = source;
+        this.purpose = purpose;
+        this.author = author;
+        this.events = events;
+    }
+
+    /** Returns why the edit is issued. */
+    public Purpose purpose() {
+        return purpose;
+    }
+
+    /** Returns the identity under which the edit is issued. */
+    public ReplicaId author() {
+        return author;
+    }
+
+    /** Returns the names that earlier edits have got. */
+    public NewNames names() {
+        return source.names;
+    }
+
+    /** Issues a store inside another one. */
+    @SuppressWarnings("unchecked") // only built-in types get here, and all their stores have the interface
+    public <S> S of(S store, Versions<S> at) {
+        return ((Reissuable<S>) store).reissued(at, this);
+    }
+
+    /** Issues a store together with the initial content in it, for a place that the content of the server lacks. */
+    public <S> S withDefaults(S store, Versions<S> at) {
+        boolean before = includesDefaults;
+        includesDefaults = true;
+        S result = of(store, at);
+        includesDefaults = before;
+        return result;
+    }
+
+    /** Returns whether an identity has initial content, while the device exchanges its own for that of the server. */
+    public boolean isDefault(ReplicaId origin) {
+        return isOnOtherDefaults() && source.isDefault.test(origin);
+    }
+
+    /** Returns whether a store has a dot of which {@link #isDefault} is true. */
+    public boolean hasDefaults(DotStore<?> store) {
+        return isOnOtherDefaults() && has(store, dot -> isDefault(dot.replica()));
+    }
+
+    /** Returns whether the edit was made on initial content that the device gives up, and is issued on that of the server. */
+    public boolean isOnOtherDefaults() {
+        return source.names.hasOtherDefaults() && purpose != Purpose.SET_ASIDE;
+    }
+
+    /** Returns whether the content under a dot is written by this edit. */
+    public boolean isNew(Dot dot) {
+        return source.events.covers(dot) || (includesDefaults && isDefault(dot.replica()));
+    }
+
+    /** Returns whether a store has content that is written by this edit. */
+    public boolean hasNew(DotStore<?> store) {
+        return has(store, this::isNew);
+    }
+
+    /** Returns the dots that the edit has added or removed, by their old names. */
+    public DotCover changed() {
+        return source.context;
+    }
+
+    /** Returns whether a dot is one of an edit that is held back. */
+    public boolean isHeldBack(Dot dot) {
+        return purpose != Purpose.SET_ASIDE && source.heldBack.covers(dot);
+    }
+
+    /** Returns whether a place had only content that is held back, so that no other replica needs to hear of its removal. */
+    public boolean hadOnlyHeldBack(Versions<? extends DotStore<?>> at) {
+        return at.present().isEmpty() && has(at.before(), this::isHeldBack);
+    }
+
+    /**
+     * Returns whether new content is still wanted. It is not if the edit is held back and a later one has removed it.
+     *
+     * @param isInLaterState whether {@link Versions#after} has it
+     */
+    public boolean keeps(boolean isInLaterState) {
+        boolean isKept = isInLaterState || purpose != Purpose.HOLD_BACK;
+        hasLostContent |= !isKept;
+        return isKept;
+    }
+
+    /** Adds consecutive new dots to the context, and returns the name of the first. */
+    public Dot add(Dot old, int count) {
+        Dot first = events == null ? old : events.apply(count);
+        if (events != null) {
+            source.names.put(old, first, count);
+        }
+        context.addInterval(first.replica(), first.counter(), first.counter() + count - 1);
+        return first;
+    }
+
+    /** Adds dots of the present state to the context. That removes them unless the new delta has them too. */
+    public void remove(CausalContext dots) {
+        removals += dots.isEmpty() ? 0 : 1;
+        context.addAll(dots);
+    }
+
+    /** Returns a number that grows whenever the edit removes something. */
+    public long removals() {
+        return removals;
+    }
+
+    /**
+     * Removes what the edit replaces in a place that has one dot for each concurrent write. That includes the writes which an edit that is
+     * now left out had replaced before, since the user no longer saw them.
+     */
+    public void supersede(DotStore<?> own, Versions<? extends DotStore<?>> at) {
+        if (!at.present().isEmpty() && (hasNew(own) || has(at.before(), source.context::covers))) {
+            remove(CausalContext.of(at.present()).minus(source.names.of(CausalContext.of(at.after()))));
+        }
+    }
+
+    /** Removes the initial content of the server from a place whose own initial content the user has cleared. */
+    public void removeDefaults(DotStore<?> present) {
+        CausalContext.of(present).forEachInterval((origin, low, high) -> {
+            if (isDefault(origin)) {
+                remove(CausalContext.ofInterval(origin, low, high));
+            }
+        });
+    }
+
+    /** Records that the edit has no meaning without the one that has made a dot, and which the present state lacks. */
+    public void needs(Dot dot) {
+        needed.add(dot);
+    }
+
+    /** Returns what the first attempt to issue this edit has computed for a key. */
+    @SuppressWarnings("unchecked") // each key belongs to one kind of result
+    public <R> R once(Object key, Supplier<R> result) {
+        return purpose == Purpose.SET_ASIDE
+                ? result.get()
+                : (R) source.memory.computeIfAbsent(key, any -> result.get());
+    }
+
+    /** Returns the context of the new delta. */
+    public CausalContext context() {
+        return context.snapshot();
+    }
+
+    /** Returns the dots of the edits that this one {@linkplain #needs needs}. */
+    public List<Dot> needed() {
+        return needed;
+    }
+
+    /** Returns whether the new delta lacks content because later edits have removed it. */
+    public boolean hasLostContent() {
+        return hasLostContent;
+    }
+
+    private static boolean has(DotStore<?> store, Predicate<Dot> test) {
+        boolean[] isFound = {false};
+        store.forEachDot((origin, counter) -> isFound[0] = isFound[0] || test.test(new Dot(origin, counter)));
+        return isFound[0];
+    }
+}

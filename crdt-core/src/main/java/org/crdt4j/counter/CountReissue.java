@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.counter;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.Reissuable;
+import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.Versions;
+import org.crdt4j.counter.CountStore.Entry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@linkplain Reissuable Issues} the delta of a counter again. A delta has running totals, which include the amounts of the edits that are
+ * left out. So it is taken apart into a reset and an amount, and both are applied to the present totals.
+ */
+final class CountReissue {
+
+    private CountReissue() {}
+
+    static CountStore of(CountStore own, Versions<CountStore> at, Reissuing edit) {
+        boolean resets = at.before().entries().stream().anyMatch(entry -> isReset(entry, own, edit));
+        /* A reset that is held back must not cancel the later increments that go ahead of it. */
+        CountStore result = resets ? edit.once(at.before(), () -> marksOfReset(own, at, edit)) : CountStore.empty();
+        long amount = 0;
+        Dot event = null;
+        for (Entry entry : own.entries()) {
+            Dot last = new Dot(entry.origin(), entry.event());
+            if (edit.isNew(last) && !entry.isZero() && edit.keeps(counts(entry, at.after()))) {
+                amount = Math.addExact(amount, amountOf(entry, at.before().entryOf(entry.origin())));
+                event = last;
+            }
+        }
+        if (event != null) {
+            Entry earlier = result.entryOf(edit.author());
+            earlier = earlier == null ? at.present().entryOf(edit.author()) : earlier;
+            result = result.with(continued(earlier, edit.add(event, 1), amount));
+        }
+        edit.remove(CausalContext.of(result));
+        return result;
+    }
+
+    private static boolean isReset(Entry before, CountStore own, Reissuing edit) {
+        Entry mark = own.entryOf(before.origin());
+        if (before.isZero() || mark == null) {
+            return !before.isZero() && before.isSeenBy(edit.changed());
+        }
+        return mark.birth() == before.birth() ? mark.resetEvent() > before.resetEvent() : mark.birth() > before.birth();
+    }
+
+    /* An entry that the user saw as it is now is reset as far as before. Any other one has earlier edits of the user, or initial content. */
+    private static CountStore marksOfReset(CountStore own, Versions<CountStore> at, Reissuing edit) {
+        List<Entry> marks = new ArrayList<>();
+        for (Entry entry : at.present().entries()) {
+            Entry mark = own.entryOf(entry.origin());
+            boolean isAsBefore = entry.equals(at.before().entryOf(entry.origin()));
+            if (entry.isZero() || (isAsBefore && !isReset(entry, own, edit))) {
+                continue;
+            }
+            boolean isPartly =
+                    isAsBefore && mark != null && mark.birth() == entry.birth() && mark.resetEvent() < entry.event();
+            marks.add(mark != null && isPartly ? upToReset(mark) : entry.reset());
+        }
+        return CountStore.of(marks);
+    }
+
+    private static Entry upToReset(Entry entry) {
+        return new Entry(entry.origin(), entry.birth(), entry.resetEvent(), entry.resetTotal(), 0, 0).reset();
+    }
+
+    private static boolean counts(Entry entry, CountStore later) {
+        Entry now = later.entryOf(entry.origin());
+        return now != null && now.birth() == entry.birth() && now.resetEvent() < entry.event();
+    }
+
+    private static long amountOf(Entry entry, @Nullable Entry before) {
+        boolean goesOn = before != null && before.birth() == entry.birth() && before.event() > entry.resetEvent();
+        return Math.subtractExact(entry.total(), before != null && goesOn ? before.total() : entry.resetTotal());
+    }
+
+    private static Entry continued(@Nullable Entry earlier, Dot event, long amount) {
+        if (earlier == null) {
+            return new Entry(event.replica(), event.counter(), event.counter(), amount, 0, 0);
+        }
+        return new Entry(
+                event.replica(),
+                earlier.birth(),
+                event.counter(),
+                Math.addExact(earlier.total(), amount),
+                earlier.resetEvent(),
+                earlier.resetTotal());
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.queue;
+
+import java.util.List;
+import java.util.Set;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+
+/**
+ * The result of issuing a queue again.
+ *
+ * @param replacements pushes that take the places of those with the same numbers in the log
+ * @param additions pushes of new identities, which follow the log
+ * @param emptied the events of the entries that have left their places
+ * @param setAside entries that leave the space; their pushes are only for reading
+ * @param heldBack entries that are held back under a new identity; their pushes are among the additions
+ * @param moved entries that wait under a new identity
+ * @param overwritten those among them that could not go up as they were made, and of which later entries have removed some content
+ * @param ended the identities of earlier steps whose entries are no longer held back under them
+ * @param <R> the reasons of the {@link Verdicts}
+ */
+@InternalApi
+public record Reissued<R>(
+        List<byte[]> replacements,
+        List<byte[]> additions,
+        CausalContext emptied,
+        List<Piece<R>> setAside,
+        List<Piece<R>> heldBack,
+        List<Move> moved,
+        List<Piece<R>> overwritten,
+        Set<ReplicaId> ended) {
+
+    /**
+     * Entries with one outcome.
+     *
+     * @param entries the events that they had before the step
+     * @param events the events of the pushes
+     */
+    @InternalApi
+    public record Piece<R>(R reason, CausalContext entries, CausalContext events, List<byte[]> pushes) {}
+
+    /**
+     * The events of an entry before and after the step.
+     *
+     * @param to none if nothing is left to send
+     */
+    @InternalApi
+    public record Move(CausalContext from, CausalContext to) {}
+}

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.queue;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.queue.QueuedEntry.Attempt;
+import org.crdt4j.replica.queue.Reissued.Move;
+import org.crdt4j.replica.queue.Reissued.Piece;
+import org.crdt4j.replica.queue.Verdicts.Outcome;
+import org.crdt4j.replica.queue.Verdicts.Verdict;
+import org.crdt4j.replica.store.ReplicaState;
+import org.jspecify.annotations.Nullable;
+
+/** Issues a queue again on the state of the server, as the overview of this package describes. It changes no replica. Used once. */
+public final class Reissuer<R> {
+
+    private final QueueLog log;
+    private final Verdicts<R> verdicts;
+    private final Replays replays;
+    private final Supplier<ReplicaId> identities;
+
+    /* the entries so far, by their last events */
+    private final NavigableMap<Dot, QueuedEntry<R>> byEvent = new TreeMap<>();
+    private final List<QueuedEntry<R>> leftOut = new ArrayList<>();
+    private final HeldGroups<R> held;
+
+    /* For each verdict on a piece that is discarded, the one that sets aside what needs it. */
+    private final Map<Verdict<R>, Verdict<R>> ofDependents = new HashMap<>();
+
+    /* The edits of other initial content may need more numbers than they had, so they move, and so do later entries on their objects. */
+    private final Set<ObjectReplay> movedObjects = new HashSet<>();
+    private @Nullable Lane moved;
+
+    private final List<Message.AnyPush> replacements = new ArrayList<>();
+    private final List<Message.AnyPush> additions = new ArrayList<>();
+    private final MutableCausalContext emptied = new MutableCausalContext();
+    private final List<Move> moves = new ArrayList<>();
+    private final List<Piece<R>> overwritten = new ArrayList<>();
+
+    /**
+     * Prepares a step.
+     *
+     * @param atServer a replica with the objects of the entries, but without the entries
+     * @param live the replica of the device
+     * @param identities supplies unused identities of the device
+     */
+    public Reissuer(
+            QueueLog log,
+            ReplicaState atServer,
+            ReplicaState live,
+            Verdicts<R> verdicts,
+            Supplier<ReplicaId> identities) {
+        this.log = log;
+        this.verdicts = verdicts;
+        this.identities = identities;
+        List<Message.Push> defaults = verdicts.otherDefaults.stream()
+                .map(message -> (Message.Push) log.decode(message))
+                .toList();
+        replays = new Replays(atServer, live, log.types, defaults);
+        held = new HeldGroups<>(verdicts.earlier.keySet());
+    }
+
+    /** Issues the entries of a queue. The result is empty if an entry is to be held back whose type cannot give it new numbers. */
+    public Optional<Reissued<R>> issue(List<Message.AnyPush> queue) {
+        queue.forEach(push -> take(new QueuedEntry<>(push)));
+        additions.addAll(moved == null ? List.of() : moved.pushes);
+        List<Piece<R>> heldBack = new ArrayList<>();
+        List<List<QueuedEntry<R>>> groups = held.regroup(leftOut, movedObjects);
+        held.staying.forEach(
+                entry -> keepInPlace(entry, entry.issue(Lane.inPlace(Purpose.HOLD_BACK, entry.push.origin()))));
+        for (List<QueuedEntry<R>> group : groups) {
+            if (!holdBack(group, heldBack)) {
+                return Optional.empty();
+            }
+        }
+        Map<Verdict<R>, List<QueuedEntry<R>>> pieces = new LinkedHashMap<>();
+        for (QueuedEntry<R> entry : leftOut) {
+            if (entry.is(Outcome.SET_ASIDE)) {
+                pieces.computeIfAbsent(entry.verdict, any -> new ArrayList<>()).add(entry);
+            }
+            if (!entry.is(Outcome.HELD_BACK)) {
+                empty(entry);
+            }
+        }
+        List<Piece<R>> setAside = pieces.values().stream().map(this::setAside).toList();
+        return Optional.of(new Reissued<>(
+                log.encode(replacements),
+                log.encode(additions),
+                emptied.snapshot(),
+                setAside,
+                heldBack,
+                moves,
+                overwritten,
+                held.ended()));
+    }
+
+    private void take(QueuedEntry<R> entry) {
+        entry.take(replays);
+        entry.verdict = verdicts.of(entry.push.origin(), entry.push.last());
+        boolean moves = !Collections.disjoint(entry.objects, movedObjects);
+        for (Message.Part part : entry.push.parts()) {
+            entry.verdict =
+                    stronger(entry.verdict, verdicts.byObject.get(part.row().name()));
+            moves |= replays.hasOtherDefaults(part.row());
+        }
+        if (entry.edits.isEmpty()) {
+            return;
+        }
+        byEvent.put(new Dot(entry.push.origin(), entry.push.last()), entry);
+        if (moves) {
+            movedObjects.addAll(entry.objects);
+        }
+        if (entry.verdict == null || entry.is(Outcome.HELD_BACK)) {
+            send(entry, moves && entry.verdict == null ? movedLane() : Lane.inPlace(Purpose.SEND, entry.push.origin()));
+        }
+        if (entry.verdict != null) {
+            entry.edits.forEach(edit -> edit.leaveOut(entry.is(Outcome.HELD_BACK)));
+            leftOut.add(entry);
+        }
+    }
+
+    private Lane movedLane() {
+        moved = moved == null ? Lane.of(Purpose.SEND, identities.get()) : moved;
+        return moved;
+    }
+
+    /* Issues an entry as a waiting one, unless it is left out or turns out to need one that is. */
+    private void send(QueuedEntry<R> entry, Lane lane) {
+        Attempt attempt = entry.issue(lane);
+        attempt.needed().forEach(event -> follow(entry, event));
+        if (!attempt.isPossible()) {
+            entry.verdict = stronger(entry.verdict, verdicts.ofOtherDefaults);
+        }
+        if (entry.verdict == null && lane.keepsNumbers) {
+            keepInPlace(entry, attempt);
+        } else if (entry.verdict == null) {
+            move(entry, lane.push(attempt.keep()));
+        }
+    }
+
+    private void keepInPlace(QueuedEntry<R> entry, Attempt attempt) {
+        List<Message.Part> parts = attempt.keep();
+        if (!QueueLog.haveSameContent(parts, QueueLog.partsOf(entry.push))) {
+            replacements.add(log.replacement(entry.push, parts));
+        }
+    }
+
+    /* Lets an entry share the outcome of the one with an event, if that is left out. */
+    private void follow(QueuedEntry<R> entry, Dot event) {
+        Map.Entry<Dot, QueuedEntry<R>> next = byEvent.ceilingEntry(event);
+        Verdict<R> verdict = next == null || !next.getValue().events.covers(event) ? null : next.getValue().verdict;
+        if (next == null || verdict == null) {
+            return;
+        } else if (verdict.outcome == Outcome.DISCARDED) {
+            verdict = ofDependents.computeIfAbsent(verdict, it -> new Verdict<>(Outcome.SET_ASIDE, it.reason));
+        } else if (verdict.outcome == Outcome.HELD_BACK) {
+            held.noteNeed(entry, next.getValue());
+        }
+        entry.verdict = stronger(entry.verdict, verdict);
+    }
+
+    private @Nullable Verdict<R> stronger(@Nullable Verdict<R> one, @Nullable Verdict<R> other) {
+        return one == null || (other != null && other.outcome.compareTo(one.outcome) > 0) ? other : one;
+    }
+
+    /* A group that has lost content may have lost its cause too. So it waits, and is held back again if it has to be. */
+    private boolean holdBack(List<QueuedEntry<R>> group, List<Piece<R>> pieces) {
+        Lane lane = Lane.of(Purpose.HOLD_BACK, identities.get());
+        int firstMove = moves.size();
+        List<QueuedEntry<R>> reduced = new ArrayList<>();
+        List<QueuedEntry<R>> gone = new ArrayList<>();
+        for (QueuedEntry<R> entry : group) {
+            Attempt attempt = entry.issue(lane);
+            if (!attempt.isPossible()) {
+                return false;
+            }
+            Optional<Message.AnyPush> push = lane.push(attempt.keep());
+            move(entry, push);
+            if (attempt.hasLostContent()) {
+                (push.isPresent() ? reduced : gone).add(entry);
+            }
+        }
+        additions.addAll(lane.pushes);
+        if (reduced.isEmpty() && gone.isEmpty() && !lane.pushes.isEmpty()) {
+            moves.subList(firstMove, moves.size()).clear();
+            pieces.add(piece(group, lane.pushes));
+        }
+        overwritten.addAll(reduced.isEmpty() ? List.of() : List.of(piece(reduced, lane.pushes)));
+        overwritten.addAll(gone.isEmpty() ? List.of() : List.of(piece(gone, List.of())));
+        return true;
+    }
+
+    private Piece<R> setAside(List<QueuedEntry<R>> entries) {
+        Set<ObjectReplay> objects = new HashSet<>();
+        entries.forEach(entry -> objects.addAll(entry.objects));
+        objects.forEach(ObjectReplay::beginPiece);
+        Lane lane = Lane.of(Purpose.SET_ASIDE, identities.get());
+        entries.forEach(entry -> lane.push(entry.issue(lane).keep()));
+        return piece(entries, lane.pushes);
+    }
+
+    private Piece<R> piece(List<QueuedEntry<R>> entries, List<Message.AnyPush> pushes) {
+        MutableCausalContext before = new MutableCausalContext();
+        entries.forEach(entry -> before.addAll(entry.events));
+        return new Piece<>(
+                Objects.requireNonNull(entries.get(0).verdict).reason,
+                before.snapshot(),
+                eventsOf(pushes),
+                log.encode(pushes));
+    }
+
+    private void move(QueuedEntry<R> entry, Optional<Message.AnyPush> successor) {
+        empty(entry);
+        moves.add(new Move(entry.events, eventsOf(successor.map(List::of).orElse(List.of()))));
+    }
+
+    private static CausalContext eventsOf(List<Message.AnyPush> pushes) {
+        return pushes.isEmpty()
+                ? CausalContext.empty()
+                : CausalContext.ofInterval(
+                        pushes.get(0).origin(),
+                        pushes.get(0).first(),
+                        pushes.get(pushes.size() - 1).last());
+    }
+
+    private void empty(QueuedEntry<R> entry) {
+        replacements.add(log.replacement(entry.push, List.of()));
+        emptied.addAll(entry.events);
+    }
+}

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.queue;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.NewNames;
+import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.Versions;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.initial.InitialIds;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.jspecify.annotations.Nullable;
+
+/** An object of a built-in type that {@linkplain org.crdt4j.causality.Reissuable issues its edits again}. */
+final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements ObjectReplay {
+
+    private final Codec codec;
+    private final Supplier<ObjectEntry<T, D, C>> empty;
+    private final NewNames names;
+    private final MutableCausalContext heldBack = new MutableCausalContext();
+
+    /* the object with all edits as they were made, and with those that are issued so far */
+    private final ObjectEntry<T, D, C> made;
+    private ObjectEntry<T, D, C> present;
+
+    /* Until an edit is left out, the two are equal, and no edit has to change. */
+    private boolean differs;
+    private @Nullable Dot lastLeftOut;
+
+    private StoreReplay(
+            ObjectEntry<T, D, C> made,
+            ObjectEntry<T, D, C> present,
+            Supplier<ObjectEntry<T, D, C>> empty,
+            Codec codec,
+            boolean hasOtherDefaults) {
+        this.made = made;
+        this.present = present;
+        this.empty = empty;
+        this.codec = codec;
+        names = new NewNames(hasOtherDefaults);
+        differs = hasOtherDefaults;
+    }
+
+    /** Returns the replay on an object as the server has it. It changes only copies of that. */
+    static <T extends Crdt<D, C>, D extends Delta<D>, C> StoreReplay<T, D, C> on(
+            ObjectEntry<T, D, C> atServer, Supplier<ObjectEntry<T, D, C>> empty, Codec codec) {
+        return new StoreReplay<>(atServer.copy(), atServer.copy(), empty, codec, false);
+    }
+
+    /** Like the other form, for edits that were made on initial content which the server does not have. */
+    static <T extends Crdt<D, C>, D extends Delta<D>, C> StoreReplay<T, D, C> onOtherDefaults(
+            ObjectEntry<T, D, C> atServer, Message.Push defaults, Supplier<ObjectEntry<T, D, C>> empty, Codec codec) {
+        StoreReplay<T, D, C> replay = new StoreReplay<>(empty.get(), atServer.copy(), empty, codec, true);
+        Issued unused = replay.take(CausalContext.empty(), defaults.part())
+                .issue(Lane.inPlace(Purpose.MATCH, defaults.origin()));
+        return replay;
+    }
+
+    @Override
+    public Edit take(CausalContext events, Message.Part part) {
+        D delta = codec.decode(made.type().format(), part.row().content());
+        Object before = made.content();
+        made.joinDelta(delta);
+        return new StoreEdit(events, part, delta, before, made.content());
+    }
+
+    @Override
+    public void beginPiece() {
+        present = empty.get();
+    }
+
+    private final class StoreEdit implements Edit {
+
+        private final CausalContext events;
+        private final Message.Part part;
+        private final D delta;
+        private final Object before;
+        private final Object after;
+        private final Map<Object, Object> memory = new HashMap<>(0);
+
+        StoreEdit(CausalContext events, Message.Part part, D delta, Object before, Object after) {
+            this.events = events;
+            this.part = part;
+            this.delta = delta;
+            this.before = before;
+            this.after = after;
+        }
+
+        @Override
+        public Issued issue(Lane lane) {
+            if (!differs && lane.keepsNumbers) {
+                return Issued.asMade(part, lane, List.of(), true, this::keepAsMade);
+            }
+            try {
+                return reissue(lane);
+            } catch (ArithmeticException overflow) { // the total fits only with the amounts that are left out
+                return Issued.asMade(
+                        part, lane, lastLeftOut == null ? List.of() : List.of(lastLeftOut), false, () -> {});
+            }
+        }
+
+        @SuppressWarnings({"unchecked", "rawtypes"}) // the result has the class of the delta or of its store
+        private Issued reissue(Lane lane) {
+            long first = lane.last();
+            Reissuing edit = new Reissuing(
+                    new Reissuing.Source(events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, memory),
+                    lane.purpose,
+                    lane.author,
+                    lane.keepsNumbers ? null : lane::next);
+            Object content = edit.of(
+                    delta instanceof Causal<?> causal ? causal.store() : delta,
+                    new Versions<>(
+                            present.content(), before, lane.purpose == Purpose.HOLD_BACK ? made.content() : after));
+            D result = content instanceof DotStore store ? (D) new Causal(store, edit.context()) : (D) content;
+            if (result.isBottom()
+                    && lane.purpose != Purpose.SET_ASIDE) { // work names also what its user has only cleared
+                return new Issued(null, edit.needed(), true, edit.hasLostContent(), () -> {});
+            }
+            long last = lane.endOf(part, first);
+            D whole = result instanceof Causal<?> causal ? (D) withEvent(causal, new Dot(lane.author, last)) : result;
+            Message.Row row = Message.Row.ofDelta(
+                    made.name(), made.type(), codec.plain().encode(made.type().format(), whole));
+            return new Issued(
+                    new Message.Part(part.previous(), last, row),
+                    edit.needed(),
+                    true,
+                    edit.hasLostContent(),
+                    () -> present.joinDelta(whole));
+        }
+
+        private void keepAsMade() {
+            present.joinDelta(delta);
+        }
+
+        /* A counter notes in this attempt what a reset would have cancelled at this point. */
+        @Override
+        public void leaveOut(boolean isHeldBack) {
+            differs = true;
+            if (isHeldBack) {
+                Issued unused = issue(Lane.inPlace(Purpose.SEND, events.origin(0)));
+                heldBack.addAll(events);
+            }
+            lastLeftOut = new Dot(events.origin(0), part.last());
+        }
+    }
+
+    /* A removal that leaves a trace needs a dot, which shows who has seen it. */
+    private static <S extends DotStore<S>> Causal<S> withEvent(Causal<S> delta, Dot event) {
+        return new Causal<>(delta.store(), delta.context().join(CausalContext.of(event)));
+    }
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.queue;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which entries of a queue cannot go up, and why. All others are waiting. Not thread-safe.
+ *
+ * @param <R> the reasons, which are only passed on
+ */
+@InternalApi
+public final class Verdicts<R> {
+
+    /** The outcome of an entry that is left out. A later constant prevails if the entry needs several others. */
+    enum Outcome {
+        HELD_BACK,
+        SET_ASIDE,
+        DISCARDED
+    }
+
+    /** One verdict. The entries that are set aside by the same instance become one piece of work. */
+    static final class Verdict<R> {
+
+        final Outcome outcome;
+        final R reason;
+
+        Verdict(Outcome outcome, R reason) {
+            this.outcome = outcome;
+            this.reason = reason;
+        }
+    }
+
+    private final Map<CausalContext, Verdict<R>> byEvents = new LinkedHashMap<>();
+    final Map<ReplicaId, Verdict<R>> earlier = new HashMap<>();
+    final Map<String, Verdict<R>> byObject = new HashMap<>();
+    final List<byte[]> otherDefaults = new ArrayList<>();
+
+    @Nullable
+    Verdict<R> ofOtherDefaults;
+
+    /** Sets the entries with some events aside, as one piece of work. */
+    public void setAside(CausalContext events, R reason) {
+        byEvents.put(events, new Verdict<>(Outcome.SET_ASIDE, reason));
+    }
+
+    /** Holds back the entries with some events. */
+    public void holdBack(CausalContext events, R reason) {
+        byEvents.put(events, new Verdict<>(Outcome.HELD_BACK, reason));
+    }
+
+    /** Holds back all entries that change an object, because its initial content cannot go up. */
+    public void holdBack(String object, R reason) {
+        byObject.put(object, new Verdict<>(Outcome.HELD_BACK, reason));
+    }
+
+    /** Names an identity to which an earlier step has moved the entries that it held back. They stay where they are if they can. */
+    public void keepHolding(ReplicaId identity, R reason) {
+        earlier.put(identity, new Verdict<>(Outcome.HELD_BACK, reason));
+    }
+
+    /** Drops the entries of such an identity. Entries that need them are set aside. */
+    public void discard(ReplicaId identity, R reason) {
+        earlier.put(identity, new Verdict<>(Outcome.DISCARDED, reason));
+    }
+
+    /**
+     * Moves the edits of some initial content to the content of the server.
+     *
+     * @param content the events of the content that the device has withdrawn
+     * @param reason for setting aside the entries whose types cannot do that
+     */
+    public void dropDefaults(List<byte[]> content, R reason) {
+        otherDefaults.addAll(content);
+        ofOtherDefaults = new Verdict<>(Outcome.SET_ASIDE, reason);
+    }
+
+    /** Returns the verdict that names an entry itself, or null. */
+    @Nullable
+    Verdict<R> of(ReplicaId origin, long event) {
+        for (Map.Entry<CausalContext, Verdict<R>> named : byEvents.entrySet()) {
+            if (named.getKey().covers(origin, event)) {
+                return named.getValue();
+            }
+        }
+        return earlier.get(origin);
+    }
+}

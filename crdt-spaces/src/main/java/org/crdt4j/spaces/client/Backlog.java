@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.InitialContent;
+import org.crdt4j.replica.UnsentQueue;
+import org.crdt4j.replica.queue.Entry;
+import org.crdt4j.replica.queue.Verdicts;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.sync.SyncReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue of one space at one moment: the entries that are waiting, and what uploads leave out. The queue of the track creates and uses it
+ * under the lock of the replica.
+ */
+final class Backlog {
+
+    final Track track;
+    final LoadedSpace loaded;
+    final VersionVector version;
+
+    /** The events that a server has stored. */
+    final VersionVector confirmed;
+
+    /** The work whose entries are held back under an identity of their own, or are discarded and still in the space. */
+    final List<Work> held;
+
+    /** The other entries, in their order; none if they are known only as a state. */
+    final List<Entry> waiting;
+
+    /* Initial content that the device has given up for that of the server. No other replica needs to hear of it. */
+    private final VersionVector dropped;
+
+    private @Nullable List<Entry> heldEntries;
+    private @Nullable List<byte[]> stored;
+
+    Backlog(Track track, LoadedSpace loaded, VersionVector server) {
+        this.track = track;
+        this.loaded = loaded;
+        version = loaded.replica().version();
+        confirmed = track.cursor.signed().version().join(server);
+        dropped = InitialContent.of(loaded.replica()).withdrawnUnsent(confirmed);
+        held = new ArrayList<>(track.client.shelf.inSpace(track.space));
+        held.removeIf(work -> !version.covers(work.end()) || confirmed.covers(work.lastEvent()));
+        held.removeAll(held.stream()
+                .filter(work -> work.isDiscarded() && isEmptied(work))
+                .toList());
+        waiting = entriesBeyond(confirmed.join(leftOut()).join(dropped));
+    }
+
+    private boolean isEmptied(Work work) {
+        return !entriesOf(work).isEmpty() && entriesOf(work).stream().allMatch(Entry::isEmpty);
+    }
+
+    /** Returns the last events of the work and of the initial content that are held back. */
+    VersionVector leftOut() {
+        return held.stream().map(Work::lastEvent).reduce(track.heldBack.refusedContent(), VersionVector::join);
+    }
+
+    /** Returns the initial content that was given up, unless an entry refers to it. One that release 0.4.0 has made may do so. */
+    VersionVector droppedContent() {
+        boolean isNamed = !dropped.isEmpty()
+                && Stream.concat(waiting.stream(), heldEntries().stream())
+                        .anyMatch(entry -> !Collections.disjoint(entry.buildsOn(), dropped.origins()));
+        return isNamed ? VersionVector.empty() : dropped;
+    }
+
+    private List<Entry> entriesBeyond(VersionVector seen) {
+        Set<String> watched = objectsOf(held);
+        return UnsentQueue.of(loaded.replica())
+                .entries(
+                        seen,
+                        UploadParts.largest(track.client),
+                        name -> !dropped.isEmpty() || watched.contains(name),
+                        this::stored);
+    }
+
+    /** Returns the messages of the log, which are read once. */
+    List<byte[]> stored() {
+        stored = stored == null ? track.client.spaces.storedMessages(track.space) : stored;
+        return stored;
+    }
+
+    /** Returns the entries of all held-back work, in their order; none if some are known only as a state. */
+    List<Entry> heldEntries() {
+        heldEntries = heldEntries == null ? entriesBeyond(without(identitiesOf(held))) : heldEntries;
+        return heldEntries;
+    }
+
+    /** Returns the entries of some held-back work. */
+    List<Entry> entriesOf(Work work) {
+        return heldEntries().stream()
+                .filter(entry -> entry.origin().equals(work.identity()))
+                .toList();
+    }
+
+    /** Returns all entries that have not been stored, also those of initial content. */
+    List<Entry> all() {
+        return entriesBeyond(confirmed);
+    }
+
+    /** Returns the present version of the space, without the unconfirmed events of some identities. */
+    VersionVector without(Set<ReplicaId> identities) {
+        Map<ReplicaId, Long> last = new HashMap<>();
+        loaded.replica().version().forEach(last::put);
+        identities.forEach(identity -> last.put(identity, confirmed.get(identity)));
+        last.values().removeIf(event -> event == 0);
+        return VersionVector.copyOf(last);
+    }
+
+    /** Returns whether the waiting entries are known, and none of them changes anything. */
+    boolean hasNoContent() {
+        return waiting.isEmpty()
+                ? confirmed.join(leftOut()).join(dropped).covers(version)
+                : waiting.stream().allMatch(Entry::isEmpty);
+    }
+
+    /** Returns whether some work is discarded, or whether a waiting entry cannot go up before what is held back. */
+    boolean isOutOfOrder() {
+        Set<String> onRefusedContent = track.heldBack.objectsOfRefusedContent().keySet();
+        return held.stream().anyMatch(Work::isDiscarded)
+                || waiting.stream()
+                        .anyMatch(entry -> held.stream().anyMatch(work -> buildsOn(entry, work))
+                                || !Collections.disjoint(entry.objects(), onRefusedContent));
+    }
+
+    private static boolean buildsOn(Entry entry, Work work) {
+        return entry.buildsOn().contains(work.identity()) && !work.base().covers(lastEventsOf(entry.events()));
+    }
+
+    /** Returns the verdicts that earlier steps and refusals have left. */
+    Verdicts<SyncReason> verdicts() {
+        Verdicts<SyncReason> verdicts = new Verdicts<>();
+        for (Work work : held) {
+            if (work.isDiscarded()) {
+                verdicts.discard(work.identity(), work.reason());
+            } else {
+                verdicts.keepHolding(work.identity(), work.reason());
+            }
+        }
+        track.heldBack.objectsOfRefusedContent().forEach(verdicts::holdBack);
+        return verdicts;
+    }
+
+    /** Returns whether some events belong to a waiting entry that still has its content. */
+    boolean hasContentOf(CausalContext events) {
+        return !confirmed.covers(lastEventsOf(events))
+                && waiting.stream().anyMatch(entry -> !entry.isEmpty() && events.covers(entry.events()));
+    }
+
+    static VersionVector lastEventsOf(CausalContext events) {
+        Map<ReplicaId, Long> last = new HashMap<>();
+        events.origins().forEach(origin -> last.put(origin, events.max(origin)));
+        return VersionVector.copyOf(last);
+    }
+
+    /** Returns whether this device has made an entry. Other replicas may have initial content, and events that a server has lost. */
+    boolean isOwn(Entry entry) {
+        return track.client.device.key().owns(track.space, entry.origin());
+    }
+
+    List<Entry> waiting(Predicate<Entry> which) {
+        return waiting.stream().filter(which).toList();
+    }
+
+    static CausalContext eventsOf(List<Entry> entries) {
+        MutableCausalContext events = new MutableCausalContext();
+        entries.forEach(entry -> events.addAll(entry.events()));
+        return events.snapshot();
+    }
+
+    static Set<ReplicaId> identitiesOf(List<Work> pieces) {
+        Set<ReplicaId> identities = new HashSet<>();
+        pieces.forEach(work -> identities.add(work.identity()));
+        return identities;
+    }
+
+    static Set<String> objectsOf(List<Work> pieces) {
+        Set<String> objects = new HashSet<>();
+        pieces.forEach(work -> objects.addAll(work.objects()));
+        return objects;
+    }
+}

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.InitialContent;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.queue.Entry;
+import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.sync.SyncReason;
+
+/**
+ * Turns the refusal of a part of an upload into verdicts on entries. The server has stored nothing of that part, so the next upload brings the
+ * rest. Used once, by the queue of the track.
+ *
+ * @param server the version in the answer
+ * @param named the events that the server has named as the cause; perhaps none
+ */
+record Refusals(
+        Track track, Phase.Uploading upload, VersionVector server, List<Frame.RefusedEvents> named, SyncReason reason) {
+
+    /** What has become of the entries that cannot go up. */
+    enum Outcome {
+        /** They are out of the way, and the upload has to be planned again. */
+        TAKEN,
+        /** They stay where they are, since the device has no other entries, or since they are not its own. */
+        NOT_IN_THE_WAY,
+        /** They cannot be separated from the other entries. */
+        INSEPARABLE
+    }
+
+    /** Takes the refusal. Returns false if the space had to leave the device. */
+    boolean take() {
+        if (!named.isEmpty() && reason.kind() == SyncReason.Kind.RULE) {
+            return takeOfRule();
+        } else if (upload.isAttempt()) {
+            notTaken();
+        } else if (reason.kind() == SyncReason.Kind.CLOCK) {
+            track.refuse(reason);
+        } else if (!named.isEmpty() && !upload.plan().isAsMade() && track.form == UploadForm.USUAL) {
+            track.form = UploadForm.AS_MADE;
+            track.dropUpload();
+        } else {
+            Outcome outcome = named.isEmpty() || !upload.plan().isAsMade()
+                    ? Outcome.INSEPARABLE
+                    : withBacklog(backlog -> holdBack(
+                            backlog,
+                            backlog.waiting(entry -> named.get(0).events().covers(entry.events())),
+                            reason));
+            if (outcome == Outcome.NOT_IN_THE_WAY || track.form == UploadForm.STATE) {
+                track.refuse(reason);
+            } else {
+                track.form = outcome == Outcome.INSEPARABLE ? UploadForm.STATE : track.form;
+                track.dropUpload();
+            }
+        }
+        return true;
+    }
+
+    private void notTaken() {
+        Set<ReplicaId> identities = new HashSet<>(upload.plan().included());
+        if (!named.isEmpty() && !Collections.disjoint(named.get(0).events().origins(), identities)) {
+            identities.retainAll(named.get(0).events().origins());
+        }
+        identities.forEach(track.heldBack::notTaken);
+        track.dropUpload();
+    }
+
+    private <R> R withBacklog(Function<Backlog, R> code) {
+        return track.client.spaces.use(
+                track.space,
+                loaded -> ReplicaLog.of(loaded.replica())
+                        .atomically(() -> code.apply(new Backlog(track, loaded, server))));
+    }
+
+    /** Holds back some waiting entries, which may be none, and moves all others ahead of what is held back. */
+    static Outcome holdBack(Backlog backlog, List<Entry> entries, SyncReason reason) {
+        List<Entry> content = entries.stream().filter(Refusals::isInitial).toList();
+        if (!content.isEmpty()) {
+            content.forEach(entry -> backlog.track.heldBack.refused(backlog.track, entry, reason));
+            return Outcome.TAKEN;
+        } else if (entries.size() == 1 && backlog.waiting.size() == 1 && backlog.held.isEmpty()) {
+            return Outcome.NOT_IN_THE_WAY;
+        } else if (!entries.stream().allMatch(backlog::isOwn)) {
+            return Outcome.INSEPARABLE;
+        }
+        Step step = new Step(backlog);
+        if (!entries.isEmpty()) {
+            step.holdBack(entries, reason);
+        }
+        return step.take() ? Outcome.TAKEN : Outcome.INSEPARABLE;
+    }
+
+    private static boolean isInitial(Entry entry) {
+        return InitialContent.isInitial(entry.origin());
+    }
+
+    private boolean takeOfRule() {
+        SyncReason first = reasonOf(named.get(0));
+        boolean isPartlyStored = !upload.plan().isAsMade() && upload.doneBytes() > 0;
+        track.form = UploadForm.USUAL;
+        track.dropUpload();
+        Outcome outcome = isPartlyStored
+                ? Outcome.INSEPARABLE
+                : withBacklog(upload.plan().isAsMade() ? this::setAsideSingly : this::setAsideAll);
+        if (outcome == Outcome.INSEPARABLE) { // all unsent changes are set aside, and the space is fetched again
+            track.client.tracks.drop(track, SpaceHost.Cause.ASKED, first);
+            track.receipts.failDropped();
+        } else if (outcome == Outcome.NOT_IN_THE_WAY) {
+            track.refuse(first);
+        }
+        return outcome != Outcome.INSEPARABLE;
+    }
+
+    /*
+     * A server of release 0.4.0 names an entry together with those that overwrite it. They may pass without it, so only the first counts. The
+     * entries of other objects come before refused initial content: the next upload shows whether the rule still refuses that.
+     */
+    private Outcome setAsideSingly(Backlog backlog) {
+        List<Entry> all = backlog.all();
+        Map<Entry, SyncReason> refused = new LinkedHashMap<>();
+        for (Frame.RefusedEvents each : named) {
+            all.stream()
+                    .filter(entry -> !entry.isEmpty()
+                            && each.events()
+                                    .covers(entry.origin(), entry.events().max(entry.origin())))
+                    .findFirst()
+                    .ifPresent(entry -> refused.put(entry, reasonOf(each)));
+        }
+        Set<String> initialised = new HashSet<>();
+        refused.keySet().stream().filter(Refusals::isInitial).forEach(entry -> initialised.addAll(entry.objects()));
+        Map<CausalContext, SyncReason> own = new LinkedHashMap<>();
+        refused.forEach((entry, why) -> {
+            if (backlog.isOwn(entry) && Collections.disjoint(entry.objects(), initialised)) {
+                own.put(entry.events(), why);
+            }
+        });
+        if (!own.isEmpty()) {
+            return setAside(backlog, own);
+        }
+        refused.forEach((content, why) -> all.stream()
+                .filter(entry -> isInitial(content)
+                        && isInitial(entry)
+                        && entry.objects().equals(content.objects()))
+                .forEach(entry -> track.heldBack.refused(track, entry, why)));
+        return initialised.isEmpty() ? Outcome.NOT_IN_THE_WAY : Outcome.TAKEN;
+    }
+
+    /* The server has judged the entries together. */
+    private Outcome setAsideAll(Backlog backlog) {
+        List<Entry> entries = new ArrayList<>(backlog.waiting);
+        backlog.held.stream()
+                .filter(work -> upload.plan().included().contains(work.identity()))
+                .forEach(work -> entries.addAll(backlog.entriesOf(work)));
+        entries.removeIf(Entry::isEmpty);
+        boolean isOwn = CausalContext.of(backlog.version).minus(CausalContext.of(backlog.confirmed)).origins().stream()
+                .allMatch(origin -> InitialContent.isInitial(origin)
+                        || track.client.device.key().owns(track.space, origin));
+        if (!isOwn
+                || (entries.stream().noneMatch(backlog::isOwn)
+                        && (backlog.hasNoContent() || !backlog.waiting.isEmpty()))) {
+            return Outcome.NOT_IN_THE_WAY;
+        }
+        entries.removeIf(Refusals::isInitial);
+        return setAside(backlog, Map.of(Backlog.eventsOf(entries), reasonOf(named.get(0))));
+    }
+
+    private static Outcome setAside(Backlog backlog, Map<CausalContext, SyncReason> pieces) {
+        Step step = new Step(backlog);
+        pieces.forEach(step.verdicts::setAside);
+        return step.take() ? Outcome.TAKEN : Outcome.INSEPARABLE;
+    }
+
+    private static SyncReason reasonOf(Frame.RefusedEvents refused) {
+        return new SyncReason(SyncReason.Kind.RULE, PrintableText.escape(refused.reason()));
+    }
+}

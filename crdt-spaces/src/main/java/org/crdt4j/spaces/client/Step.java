@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.OwnChanges;
+import org.crdt4j.replica.queue.Entry;
+import org.crdt4j.replica.queue.Reissued;
+import org.crdt4j.replica.queue.Reissued.Piece;
+import org.crdt4j.replica.queue.Verdicts;
+import org.crdt4j.spaces.loaded.DeviceLog;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a space back to the state of its server, issues its queue again, and gives each entry that is left out its outcome. The package {@code
+ * org.crdt4j.replica.queue} explains what that does to the entries. Used once, by the queue of the track, under the lock of the replica.
+ *
+ * <p>The work is stored before the log shows the step. If the program ends between the two, the entries are still waiting, and {@link
+ * #dropUnfinished} deletes that work before anything is sent.
+ */
+final class Step {
+
+    /** Ends a round without a warning, because another program on the same store is taking a step in the space. */
+    static final class Postponed extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        Postponed() {
+            super(Reasons.OTHER_PROGRAM.message(), null, false, false);
+        }
+    }
+
+    final Verdicts<SyncReason> verdicts;
+
+    private final Backlog backlog;
+    private final Track track;
+    private final Client client;
+    private final DeviceLog log;
+    private final byte @Nullable [] lastStep;
+
+    /* whether the server has just refused what this step holds back */
+    private boolean isAfterRefusal;
+
+    /** Prepares a step with the verdicts that the queue has already. */
+    Step(Backlog backlog) {
+        this.backlog = backlog;
+        track = backlog.track;
+        client = track.client;
+        lastStep = client.shelf.lastStep(track.space);
+        LastStep last = LastStep.of(lastStep);
+        if (client.shelf.followOthers(track)
+                || (backlog.hasContentOf(last.emptied()) && isUnderWay(client, last.time()))) {
+            throw new Postponed();
+        }
+        verdicts = backlog.verdicts();
+        log = new DeviceLog(client.spaces.deviceStore(), backlog.loaded, client.spaces.settings());
+    }
+
+    private static boolean isUnderWay(Client client, Instant time) {
+        Store store = client.spaces.deviceStore();
+        return LastStep.isRecent(time, client.device)
+                && !store.isExclusive()
+                && store.identities().size() > 1;
+    }
+
+    /** Deletes the work of steps that the log has never shown. */
+    static void dropUnfinished(Backlog backlog) {
+        Client client = backlog.track.client;
+        List<Work> unfinished = client.shelf.withDiscarded(backlog.track.space).stream()
+                .filter(work -> backlog.hasContentOf(work.entries()))
+                .toList();
+        if (unfinished.stream().anyMatch(work -> isUnderWay(client, work.time()))) {
+            throw new Postponed();
+        }
+        client.shelf.discard(unfinished);
+    }
+
+    /** Holds back entries that the server cannot take now. */
+    void holdBack(List<Entry> entries, SyncReason reason) {
+        verdicts.holdBack(Backlog.eventsOf(entries), reason);
+        isAfterRefusal = reason.kind() == SyncReason.Kind.CONFLICTING_CLASSES;
+    }
+
+    /** Takes the step. Returns false, with nothing changed, if the entries cannot be separated from each other. */
+    boolean take() {
+        return take(List.of(), () -> {});
+    }
+
+    /**
+     * Like the other form, on the state that the server has after an answer.
+     *
+     * @param reception applies and stores the messages; it runs only if the step is taken
+     */
+    boolean take(List<byte[]> arriving, Runnable reception) {
+        log.expect(arriving);
+        Reissued<SyncReason> result = reissue();
+        if (result == null || result.replacements().isEmpty()) {
+            return false;
+        }
+        List<Work> ended = backlog.held.stream()
+                .filter(work -> result.ended().contains(work.identity()))
+                .toList();
+        record(result, ended);
+        log.apply(result, reception);
+        report(result, ended);
+        return true;
+    }
+
+    private @Nullable Reissued<SyncReason> reissue() {
+        try {
+            return log.reissue(backlog.confirmed, verdicts, () -> client.device.newIdentity(track.space))
+                    .orElse(null);
+        } catch (IncompatibleTypeException | LimitExceededException notReadableHere) {
+            return null;
+        }
+    }
+
+    /* Discarded work stays until the server has its empty events, or a lost step would bring its content back. */
+    private void record(Reissued<SyncReason> result, List<Work> ended) {
+        OwnChanges.Sources sources = log.sources(List.of());
+        List<Shelf.Piece> pieces = new ArrayList<>();
+        for (Piece<SyncReason> piece : result.setAside()) {
+            VersionVector base = before(piece.entries());
+            OwnChanges changes = OwnChanges.ofReissued(backlog.loaded.replica(), base, piece.pushes(), sources);
+            pieces.add(new Shelf.Piece(piece.entries(), piece.reason(), changes, Work.Place.ASIDE));
+        }
+        for (Piece<SyncReason> piece : result.heldBack()) {
+            OwnChanges read = OwnChanges.ofReissued(backlog.loaded.replica(), backlog.version, piece.pushes(), sources);
+            VersionVector end = backlog.version.join(Backlog.lastEventsOf(piece.events()));
+            OwnChanges changes = new OwnChanges(read.from(), end, read.objects(), read.messages(), read.surroundings());
+            pieces.add(new Shelf.Piece(piece.entries(), piece.reason(), changes, Work.Place.HELD_BACK));
+        }
+        LastStep next = new LastStep(
+                LastStep.of(lastStep).number() + 1, client.device.time().instant(), result.emptied());
+        if (!client.shelf.record(
+                track,
+                lastStep,
+                next,
+                pieces,
+                ended.stream().filter(Work::isHeldBack).toList())) {
+            throw new Postponed();
+        }
+    }
+
+    /* Returns the version without some events and the later ones of their identities. The dots in the edits of an own type stay as they were. */
+    private VersionVector before(CausalContext events) {
+        Map<ReplicaId, Long> base = new HashMap<>();
+        backlog.version.forEach(base::put);
+        events.forEachInterval((origin, first, last) -> base.merge(origin, first - 1, Math::min));
+        base.values().removeIf(event -> event == 0);
+        return VersionVector.copyOf(base);
+    }
+
+    private void report(Reissued<SyncReason> result, List<Work> ended) {
+        track.receipts.setAside(result.setAside());
+        result.overwritten()
+                .forEach(piece -> track.receipts.fail(
+                        piece.entries(), piece.reason(), !piece.events().isEmpty()));
+        result.heldBack().forEach(piece -> track.receipts.fail(piece.entries(), piece.reason(), true));
+        track.receipts.moved(result.moved());
+        if (isAfterRefusal || ended.stream().anyMatch(track.heldBack::wasNotTaken)) {
+            result.heldBack().stream()
+                    .filter(piece -> piece.reason().kind() == SyncReason.Kind.CONFLICTING_CLASSES)
+                    .forEach(piece -> track.heldBack.notTaken(piece.events().origin(0)));
+        }
+    }
+}
