@@ -239,7 +239,6 @@ final class OutcomeStory implements AutoCloseable {
                 List<Integer> numbers = read(work.read());
                 note(device.name + " discards " + numbers);
                 ledger.of(device.name).forEach(change -> change.mayBeDiscarded |= change.mayBeHeld);
-                device.run.clientThread.hurry();
                 work.discard();
                 ledger.edits()
                         .filter(edit -> edit.isObstacle() && numbers.contains(edit.number))
