@@ -49,18 +49,20 @@ final class CountReissue {
         return mark.birth() == before.birth() ? mark.resetEvent() > before.resetEvent() : mark.birth() > before.birth();
     }
 
-    /* An entry that the user saw as it is now is reset as far as before. Any other one has earlier edits of the user, or initial content. */
+    /* A reset cancels what its user no longer saw after it. What still counted then has come from other replicas in the meantime. */
     private static CountStore marksOfReset(CountStore own, Versions<CountStore> at, Reissuing edit) {
         List<Entry> marks = new ArrayList<>();
         for (Entry entry : at.present().entries()) {
-            Entry mark = own.entryOf(entry.origin());
+            Entry later = at.after().entryOf(entry.origin());
             boolean isAsBefore = entry.equals(at.before().entryOf(entry.origin()));
             if (entry.isZero() || (isAsBefore && !isReset(entry, own, edit))) {
                 continue;
             }
-            boolean isPartly =
-                    isAsBefore && mark != null && mark.birth() == entry.birth() && mark.resetEvent() < entry.event();
-            marks.add(mark != null && isPartly ? upToReset(mark) : entry.reset());
+            if (later == null || !counts(entry, at.after())) {
+                marks.add(entry.reset());
+            } else if (later.resetEvent() > entry.resetEvent()) {
+                marks.add(upToReset(later));
+            }
         }
         return CountStore.of(marks);
     }

@@ -112,6 +112,26 @@ final class OutcomesTest {
     }
 
     @Test
+    void resetAfterARefusedReset_keepsWhatOthersHaveCountedSince() {
+        serve(refusing(objects -> objects.set("marks").contains("wrong")));
+        stored(office(), () -> office().counterMap("stock").increment("nails", 7));
+        Space space = downloadAndGoOffline();
+        stored(office(), () -> office().counterMap("stock").increment("nails", 3));
+        var refused = space.sync()
+                .confirm(() -> space.update(all -> {
+                    all.counterMap("stock").remove("nails");
+                    all.set("marks").add("wrong");
+                }));
+        space.counterMap("stock").increment("nails", 1);
+        var reset = space.sync().confirm(() -> space.counterMap("stock").remove("nails"));
+        ann.goOnline();
+
+        assertRefused(refused);
+        done(reset);
+        assertEquals(3, office().counterMap("stock").get("nails"));
+    }
+
+    @Test
     void correctionOfOneFieldOfARefusedSave_isStored() {
         serve(FIXED_TOTAL);
         stored(office(), () -> office().document("invoice").write(new Invoice("Paint", 250)));
