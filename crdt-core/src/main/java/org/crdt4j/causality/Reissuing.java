@@ -174,8 +174,11 @@ public final class Reissuing {
      * now left out had replaced before, since the user no longer saw them.
      */
     public void supersede(DotStore<?> own, Versions<? extends DotStore<?>> at) {
-        if (!at.present().isEmpty() && (hasNew(own) || has(at.before(), source.context::covers))) {
-            remove(CausalContext.of(at.present()).minus(source.names.of(CausalContext.of(at.after()))));
+        if (hasNew(own) || has(at.before(), source.context::covers)) {
+            /* An edit that is held back must not replace the later writes that go ahead of it. */
+            remove(once(
+                    List.of(own, at.before()),
+                    () -> CausalContext.of(at.present()).minus(source.names.of(CausalContext.of(at.after())))));
         }
     }
 
