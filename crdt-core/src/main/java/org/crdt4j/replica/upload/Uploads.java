@@ -61,7 +61,7 @@ public final class Uploads {
         if (seen.covers(state.version())) {
             return List.of();
         }
-        List<Message.AnyPush> pushes = missingPushes(seen, wholeBytes, stored);
+        List<Message.AnyPush> pushes = ifAcceptable(knownPushes(seen, stored), wholeBytes);
         return pushes.isEmpty()
                 ? ofState(seen, maxBytes, wholeBytes)
                 : messages(new PushJoin(state.codec(), unreadable.types()).join(pushes, maxBytes), maxBytes);
@@ -69,7 +69,16 @@ public final class Uploads {
 
     /** Like {@link #since}, but each change stays a push of its own. Returns nothing if the changes are known only as a state. */
     public List<byte[]> asMade(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
-        return seen.covers(state.version()) ? List.of() : messages(missingPushes(seen, wholeBytes, stored), maxBytes);
+        List<Message.AnyPush> pushes = seen.covers(state.version()) ? List.of() : knownPushes(seen, stored);
+        return messages(ifAcceptable(pushes.stream().map(this::withoutInternal).toList(), wholeBytes), maxBytes);
+    }
+
+    /* A server takes no change of the library's own objects, such as the note that an object has expired on the device. */
+    private Message.AnyPush withoutInternal(Message.AnyPush push) {
+        List<Message.Part> parts = push.parts().stream()
+                .filter(part -> !ObjectNames.isInternal(part.row().name()))
+                .toList();
+        return parts.size() == push.parts().size() ? push : EmptyEvents.keeping(push, parts, state.codec());
     }
 
     /**
@@ -89,9 +98,8 @@ public final class Uploads {
         return messages(known.replace(pushesOfState(seen, maxBytes, maxBytes), rows), maxBytes);
     }
 
-    /* returns none unless all are known, and a server can take them */
-    private List<Message.AnyPush> missingPushes(VersionVector seen, int wholeBytes, Supplier<List<byte[]>> stored) {
-        List<Message.AnyPush> pushes = knownPushes(seen, stored);
+    /* returns none unless a server can take all */
+    private List<Message.AnyPush> ifAcceptable(List<Message.AnyPush> pushes, int wholeBytes) {
         return pushes.stream().allMatch(push -> isAcceptable(push, wholeBytes)) ? pushes : List.of();
     }
 
