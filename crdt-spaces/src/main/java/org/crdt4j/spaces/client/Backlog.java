@@ -138,7 +138,9 @@ final class Backlog {
     }
 
     private static boolean buildsOn(Entry entry, Work work) {
-        return entry.buildsOn().contains(work.identity()) && !work.base().covers(lastEventsOf(entry.events()));
+        return entry.buildsOn().contains(work.identity())
+                && !Collections.disjoint(entry.objects(), work.objects())
+                && !work.base().covers(lastEventsOf(entry.events()));
     }
 
     /** Returns the verdicts that earlier steps and refusals have left. */
