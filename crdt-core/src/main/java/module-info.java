@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Conflict-free replicated data types: causality, the types, their codec, and the replica that holds them. */
-@SuppressWarnings("module") // the module that gets the packages platform and queue are built later
+@SuppressWarnings("module") // the modules that get the packages platform and queue are built later
 module org.crdt4j.core {
     requires static transitive org.jspecify;
     requires com.esotericsoftware.kryo.kryo5;

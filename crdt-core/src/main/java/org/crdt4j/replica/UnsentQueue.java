@@ -26,6 +26,7 @@ import org.crdt4j.replica.upload.PushJoin;
 
 /** The unsent transactions of a device's replica, as its log has them. The package {@code queue} explains them. Thread-safe. */
 @InternalApi
+@SuppressWarnings("exports") // only crdt-spaces calls it, and the package queue is exported to that module
 public final class UnsentQueue {
 
     /**
