@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * {@link Seeds} and {@link Draw} have the properties that select stories. A single seed that fails is shortened to the steps that it needs.
  * The seed decides what happens when; identities are drawn by the product, so a rare failure may need some runs.
  */
-@Tag("slow")
+@Tag("long")
 final class OutcomesSimulationTest {
 
     private static final Path TRACES = Path.of("target", "simulation");
