@@ -36,6 +36,7 @@ public final class Confirmations {
     }
 
     /** Returns a future that completes when the log has the changes up to a number, and fails if it never will. */
+    @SuppressWarnings("NullAway") // a future of Void has only null
     public synchronized CompletableFuture<Void> of(long number) {
         if (number <= confirmed) {
             return CompletableFuture.completedFuture(null);

@@ -127,7 +127,8 @@ final class HeldBack {
                     || client.shelf.awaitsAccess(work.space())
                     || LastStep.isRecent(work.time(), client.device)) {
                 continue;
-            } else if (work.isDiscarded()) {
+            }
+            if (work.isDiscarded()) {
                 client.shelf.discard(List.of(work));
             } else {
                 client.shelf.giveUp(work, Reasons.CANNOT_RETURN);

@@ -142,6 +142,7 @@ final class Receipts {
     }
 
     /** Keeps a receipt until its future is done. Thread-safe. */
+    @SuppressWarnings("NullAway") // a future of Void has only null
     synchronized void list(Receipt receipt) {
         if (!receipt.isListed) {
             receipt.isListed = true;

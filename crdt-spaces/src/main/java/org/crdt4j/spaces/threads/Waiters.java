@@ -42,7 +42,7 @@ public final class Waiters<K, T extends @Nullable Object> {
     }
 
     /** Takes a future out, and returns whether it was waiting. The caller then has to complete it. */
-    public synchronized boolean remove(CompletableFuture<T> future) {
+    public synchronized boolean remove(CompletableFuture<?> future) {
         boolean wasWaiting = waiting != null && waiting.remove(future) != null;
         if (waiting != null && waiting.isEmpty()) {
             waiting = null;
