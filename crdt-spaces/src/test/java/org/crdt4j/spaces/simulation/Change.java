@@ -34,7 +34,7 @@ final class Change {
     /** Whether it has a value that the server cannot take, or depends on a change that may be held back. */
     boolean mayBeHeld;
 
-    /** The future of {@code sync().confirm}, or null if nobody has asked. */
+    /** The future of {@code sync().confirm}, or null if it was not called. */
     CompletableFuture<Void> answer;
 
     Change(String author, Run run) {

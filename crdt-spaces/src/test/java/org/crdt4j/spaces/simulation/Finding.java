@@ -7,7 +7,7 @@ final class Finding extends AssertionError {
     private static final long serialVersionUID = 1;
 
     enum Kind {
-        /** An edit that nobody has replaced is neither at the server nor in readable work. */
+        /** An edit that no user has replaced is neither at the server nor in readable work. */
         LOST,
         /** An edit is there more than once, or an amount is one that no edits add up to. */
         TWICE,
