@@ -43,9 +43,9 @@ final class Rounds {
             if (!track.isDue || requests == null || track.isLeft || track.phase() instanceof Phase.Paused) {
                 turns.release(track);
                 return;
-            } else if (!track.queue.hasGivenWay() && !turns.take(track)) {
+            } else if (needsTurn(track) && !turns.take(track)) {
                 return;
-            } else if (track.queue.hasGivenWay()) { // it may have done so just before it took the turn
+            } else if (!needsTurn(track)) { // it may have given way just before it took the turn
                 turns.release(track);
             }
             Round round = new Round(client, track, requests);
@@ -53,6 +53,11 @@ final class Rounds {
             track.round = round;
             round.begin();
         }
+    }
+
+    /* The round after the last answer records in the cursor that all is sent. The status says so already, so that round must not wait. */
+    private static boolean needsTurn(Track track) {
+        return !track.queue.hasGivenWay() && (track.isOutdated || track.hasUnsent());
     }
 
     /** Lets another space have the turn of one that may have to wait for the application. Its round goes on without a turn. Thread-safe. */
