@@ -54,6 +54,7 @@ public final class Reissuing {
     private long removals;
     private boolean hasLostContent;
     private boolean includesDefaults;
+    private boolean keepsAll;
 
     /**
      * Begins an attempt.
@@ -137,13 +138,18 @@ public final class Reissuing {
         return at.present().isEmpty() && has(at.before(), this::isHeldBack);
     }
 
+    /** Lets an edit that is held back keep all its content, because the edits that remove some of it are held back too. */
+    public void keepAll() {
+        keepsAll = true;
+    }
+
     /**
      * Returns whether new content is still wanted. It is not if the edit is held back and a later one has removed it.
      *
      * @param isInLaterState whether {@link Versions#after} has it
      */
     public boolean keeps(boolean isInLaterState) {
-        boolean isKept = isInLaterState || purpose != Purpose.HOLD_BACK;
+        boolean isKept = isInLaterState || keepsAll || purpose != Purpose.HOLD_BACK;
         hasLostContent |= !isKept;
         return isKept;
     }

@@ -8,7 +8,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.Reissuing.Purpose;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.queue.Verdicts.Outcome;
@@ -19,15 +23,16 @@ import org.crdt4j.replica.queue.Verdicts.Outcome;
  */
 final class HeldGroups<R> {
 
+    private final Verdicts<R> verdicts;
     private final Set<ReplicaId> earlier;
     private final Set<ReplicaId> ended = new HashSet<>();
 
     /** The entries that keep their numbers, in their order. */
     final List<QueuedEntry<R>> staying = new ArrayList<>();
 
-    /** Takes the identities of the entries that earlier steps have held back. */
-    HeldGroups(Set<ReplicaId> earlier) {
-        this.earlier = earlier;
+    HeldGroups(Verdicts<R> verdicts) {
+        this.verdicts = verdicts;
+        earlier = verdicts.earlier.keySet();
     }
 
     /** Records that an entry is held back because it needs another one. A new entry joins the piece of work of that one. */
@@ -38,7 +43,7 @@ final class HeldGroups<R> {
     }
 
     /**
-     * Finds the entries that stay, and returns the other held-back ones in groups that share no object.
+     * Finds the entries that stay, and returns the other held-back ones in groups that share no object. A reduced entry is in the group of its removers.
      *
      * @param leftOut all entries that are not waiting, in their order
      * @param moved the objects whose waiting entries have got new numbers
@@ -78,6 +83,7 @@ final class HeldGroups<R> {
 
     private boolean stays(QueuedEntry<R> entry, Set<ObjectReplay> unsettled) {
         return entry.is(Outcome.HELD_BACK)
+                && !entry.isIn(verdicts.joining)
                 && Collections.disjoint(entry.objects, unsettled)
                 && !entry.issue(Lane.inPlace(Purpose.HOLD_BACK, entry.push.origin()))
                         .hasLostContent();
@@ -88,6 +94,14 @@ final class HeldGroups<R> {
         for (QueuedEntry<R> entry : entries) {
             ObjectReplay leader = leaderOf(entry.objects.get(0), leaders);
             entry.objects.forEach(object -> leaders.put(leaderOf(object, leaders), leader));
+        }
+        NavigableMap<Dot, ObjectReplay> byEvent = new TreeMap<>();
+        entries.forEach(entry -> byEvent.put(new Dot(entry.push.origin(), entry.push.last()), entry.objects.get(0)));
+        for (CausalContext link : verdicts.links) {
+            List<ObjectReplay> linked = new ArrayList<>();
+            link.forEachInterval((origin, first, last) -> linked.addAll(
+                    byEvent.subMap(new Dot(origin, first), true, new Dot(origin, last), true).values()));
+            linked.forEach(object -> leaders.put(leaderOf(object, leaders), leaderOf(linked.get(0), leaders)));
         }
         Map<ObjectReplay, List<QueuedEntry<R>>> groups = new LinkedHashMap<>();
         entries.forEach(

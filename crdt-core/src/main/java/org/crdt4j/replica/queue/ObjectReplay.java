@@ -24,6 +24,14 @@ sealed interface ObjectReplay permits StoreReplay, OperationsReplay, UnchangedRe
 
         /** Records that the waiting entries go on without this edit. */
         void leaveOut(boolean isHeldBack);
+
+        /** Returns an event of each later edit that removes content of this one, which is held back. */
+        default List<Dot> removers() {
+            return List.of();
+        }
+
+        /** Lets this edit keep the content that its removers remove, because they follow it. */
+        default void keepWhole() {}
     }
 
     /**

@@ -93,6 +93,10 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         @Nullable
         OperationsEdit barrier;
 
+        /* the event of the edit that ends this generation */
+        @Nullable
+        Dot deletion;
+
         Generation(long number, VersionVector atServer) {
             this.number = number;
             this.atServer = atServer;
@@ -113,12 +117,14 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
     public Edit take(CausalContext events, Message.Part part) {
         OperationLog<O, S> log = codec.decode(type.format(), part.row().content());
         boolean deletes = log.generation() > latest().number;
+        Dot event = new Dot(events.origin(0), part.last());
         if (deletes) {
+            latest().deletion = event;
             generations.add(new Generation(log.generation(), VersionVector.empty()));
         }
         boolean isVoid = log.generation() < latest().number; // another replica has deleted the object
         Generation generation = isVoid ? new Generation(log.generation(), VersionVector.empty()) : latest();
-        return new OperationsEdit(new Dot(events.origin(0), part.last()), part, log, generation, deletes);
+        return new OperationsEdit(event, part, log, generation, deletes);
     }
 
     @Override
@@ -140,6 +146,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         private final OperationLog<O, S> log;
         private final Generation generation;
         private final boolean deletes;
+        private boolean isWhole;
 
         /* for each operation: what it has followed, and the number of elements that its author had inserted */
         private final List<VersionVector> pasts = new ArrayList<>();
@@ -174,7 +181,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
             boolean isPlain = log.base().delivered().isEmpty()
                     && log.operations().stream()
                             .allMatch(each -> each.operation().dot().replica().equals(event.replica()));
-            if (lane.purpose == Purpose.HOLD_BACK && generation != latest()) {
+            if (lane.purpose == Purpose.HOLD_BACK && generation != latest() && !isWhole) {
                 return new Issued(null, List.of(), true, true, () -> {});
             } else if (lane.keepsNumbers && generation.leftOut.isEmpty()) {
                 return Issued.asMade(part, lane, List.of(), true, this::keepAsMade);
@@ -193,6 +200,16 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                     generation.leftOut.stream().map(each -> each.event).toList(),
                     false,
                     () -> {});
+        }
+
+        @Override
+        public void keepWhole() {
+            isWhole = true;
+        }
+
+        @Override
+        public List<Dot> removers() {
+            return generation.deletion == null ? List.of() : List.of(generation.deletion);
         }
 
         private void keepAsMade() {

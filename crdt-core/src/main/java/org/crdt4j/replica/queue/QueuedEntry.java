@@ -4,8 +4,10 @@ package org.crdt4j.replica.queue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.queue.ObjectReplay.Edit;
 import org.crdt4j.replica.queue.ObjectReplay.Issued;
@@ -42,6 +44,10 @@ final class QueuedEntry<R> {
         }
     }
 
+    boolean isIn(DotCover some) {
+        return some.covers(push.origin(), push.last());
+    }
+
     boolean is(Outcome outcome) {
         return verdict != null && verdict.outcome == outcome;
     }
@@ -49,6 +55,15 @@ final class QueuedEntry<R> {
     /** Returns the entry on the present state, which does not change yet. */
     Attempt issue(Lane lane) {
         return new Attempt(edits.stream().map(edit -> edit.issue(lane)).toList());
+    }
+
+    /** Returns an event of each entry that has removed what an attempt to hold this one back has lost. */
+    List<Dot> removers(Attempt attempt) {
+        return IntStream.range(0, edits.size())
+                .filter(index -> attempt.edits.get(index).hasLostContent())
+                .mapToObj(edits::get)
+                .flatMap(edit -> edit.removers().stream())
+                .toList();
     }
 
     /** All edits of an entry on the present state. */

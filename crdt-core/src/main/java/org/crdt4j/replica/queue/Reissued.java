@@ -15,8 +15,8 @@ import org.crdt4j.causality.ReplicaId;
  * @param emptied the events of the entries that have left their places
  * @param setAside entries that leave the space; their pushes are only for reading
  * @param heldBack entries that are held back under a new identity; their pushes are among the additions
- * @param moved entries that wait under a new identity
- * @param overwritten those among them that could not go up as they were made, and of which later entries have removed some content
+ * @param moved all entries that have got a new identity
+ * @param reductions those among them that could not go up as they were made, and of which later entries have removed some content
  * @param ended the identities of earlier steps whose entries are no longer held back under them
  * @param <R> the reasons of the {@link Verdicts}
  */
@@ -28,7 +28,7 @@ public record Reissued<R>(
         List<Piece<R>> setAside,
         List<Piece<R>> heldBack,
         List<Move> moved,
-        List<Piece<R>> overwritten,
+        List<Reduction<R>> reductions,
         Set<ReplicaId> ended) {
 
     /**
@@ -39,6 +39,16 @@ public record Reissued<R>(
      */
     @InternalApi
     public record Piece<R>(R reason, CausalContext entries, CausalContext events, List<byte[]> pushes) {}
+
+    /**
+     * Entries that have lost content.
+     *
+     * @param original their whole content, only for reading. It has no pushes if an earlier step has returned it, or if nothing can bring it back
+     * @param rest the events of what is left, perhaps none
+     * @param removers the events that the entries which remove the content had before the step
+     */
+    @InternalApi
+    public record Reduction<R>(Piece<R> original, CausalContext rest, CausalContext removers) {}
 
     /**
      * The events of an entry before and after the step.

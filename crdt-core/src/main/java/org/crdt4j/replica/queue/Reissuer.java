@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.queue;
 
+import static org.crdt4j.replica.queue.Verdicts.stronger;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.queue.QueuedEntry.Attempt;
 import org.crdt4j.replica.queue.Reissued.Move;
 import org.crdt4j.replica.queue.Reissued.Piece;
+import org.crdt4j.replica.queue.Reissued.Reduction;
 import org.crdt4j.replica.queue.Verdicts.Outcome;
 import org.crdt4j.replica.queue.Verdicts.Verdict;
 import org.crdt4j.replica.store.ReplicaState;
@@ -52,7 +55,11 @@ public final class Reissuer<R> {
     private final List<Message.AnyPush> additions = new ArrayList<>();
     private final MutableCausalContext emptied = new MutableCausalContext();
     private final List<Move> moves = new ArrayList<>();
-    private final List<Piece<R>> overwritten = new ArrayList<>();
+
+    /* The entries that have lost content. Those of which nothing is left are one piece of work if they have the same removers. */
+    private final Map<Loss, List<QueuedEntry<R>>> losses = new LinkedHashMap<>();
+
+    private record Loss(CausalContext rest, CausalContext removers, boolean needsOriginal) {}
 
     /**
      * Prepares a step.
@@ -74,13 +81,14 @@ public final class Reissuer<R> {
                 .map(message -> (Message.Push) log.decode(message))
                 .toList();
         replays = new Replays(atServer, live, log.types, defaults);
-        held = new HeldGroups<>(verdicts.earlier.keySet());
+        held = new HeldGroups<>(verdicts);
     }
 
     /** Issues the entries of a queue. The result is empty if an entry is to be held back whose type cannot give it new numbers. */
     public Optional<Reissued<R>> issue(List<Message.AnyPush> queue) {
         queue.forEach(push -> take(new QueuedEntry<>(push)));
         additions.addAll(moved == null ? List.of() : moved.pushes);
+        leftOut.forEach(this::keepWholeIfPossible);
         List<Piece<R>> heldBack = new ArrayList<>();
         List<List<QueuedEntry<R>>> groups = held.regroup(leftOut, movedObjects);
         held.staying.forEach(
@@ -100,6 +108,9 @@ public final class Reissuer<R> {
             }
         }
         List<Piece<R>> setAside = pieces.values().stream().map(this::setAside).toList();
+        List<Reduction<R>> reductions = new ArrayList<>();
+        losses.forEach((loss, entries) -> reductions.add(
+                new Reduction<>(loss.needsOriginal ? setAside(entries) : piece(entries, List.of()), loss.rest, loss.removers)));
         return Optional.of(new Reissued<>(
                 log.encode(replacements),
                 log.encode(additions),
@@ -107,7 +118,7 @@ public final class Reissuer<R> {
                 setAside,
                 heldBack,
                 moves,
-                overwritten,
+                reductions,
                 held.ended()));
     }
 
@@ -164,47 +175,64 @@ public final class Reissuer<R> {
 
     /* Lets an entry share the outcome of the one with an event, if that is left out. */
     private void follow(QueuedEntry<R> entry, Dot event) {
-        Map.Entry<Dot, QueuedEntry<R>> next = byEvent.ceilingEntry(event);
-        Verdict<R> verdict = next == null || !next.getValue().events.covers(event) ? null : next.getValue().verdict;
+        QueuedEntry<R> next = entryWith(event);
+        Verdict<R> verdict = next == null ? null : next.verdict;
         if (next == null || verdict == null) {
             return;
         } else if (verdict.outcome == Outcome.DISCARDED) {
             verdict = ofDependents.computeIfAbsent(verdict, it -> new Verdict<>(Outcome.SET_ASIDE, it.reason));
         } else if (verdict.outcome == Outcome.HELD_BACK) {
-            held.noteNeed(entry, next.getValue());
+            held.noteNeed(entry, next);
         }
         entry.verdict = stronger(entry.verdict, verdict);
     }
 
-    private @Nullable Verdict<R> stronger(@Nullable Verdict<R> one, @Nullable Verdict<R> other) {
-        return one == null || (other != null && other.outcome.compareTo(one.outcome) > 0) ? other : one;
+    private @Nullable QueuedEntry<R> entryWith(Dot event) {
+        Map.Entry<Dot, QueuedEntry<R>> next = byEvent.ceilingEntry(event);
+        return next != null && next.getValue().events.covers(event) ? next.getValue() : null;
+    }
+
+    /* An entry has to lose content if the remover goes ahead of it, or if that content may be what holds it back. */
+    private void keepWholeIfPossible(QueuedEntry<R> entry) {
+        if (entry.is(Outcome.HELD_BACK) && !entry.isIn(verdicts.obstacles)) {
+            List<Dot> removers = entry.removers(entry.issue(Lane.inPlace(Purpose.HOLD_BACK, entry.push.origin())));
+            if (!removers.isEmpty()
+                    && removers.stream()
+                            .allMatch(event -> Objects.requireNonNull(entryWith(event)).is(Outcome.HELD_BACK))) {
+                entry.edits.forEach(ObjectReplay.Edit::keepWhole);
+            }
+        }
     }
 
     /* A group that has lost content may have lost its cause too. So it waits, and is held back again if it has to be. */
     private boolean holdBack(List<QueuedEntry<R>> group, List<Piece<R>> pieces) {
         Lane lane = Lane.of(Purpose.HOLD_BACK, identities.get());
-        int firstMove = moves.size();
-        List<QueuedEntry<R>> reduced = new ArrayList<>();
-        List<QueuedEntry<R>> gone = new ArrayList<>();
+        boolean isWhole = true;
         for (QueuedEntry<R> entry : group) {
             Attempt attempt = entry.issue(lane);
             if (!attempt.isPossible()) {
                 return false;
             }
-            Optional<Message.AnyPush> push = lane.push(attempt.keep());
-            move(entry, push);
+            CausalContext removers = removersOf(entry, attempt);
+            CausalContext rest = move(entry, lane.push(attempt.keep()));
             if (attempt.hasLostContent()) {
-                (push.isPresent() ? reduced : gone).add(entry);
+                isWhole = false;
+                boolean needsOriginal = !removers.isEmpty() && !entry.isIn(verdicts.reduced);
+                losses.computeIfAbsent(new Loss(rest, removers, needsOriginal), any -> new ArrayList<>())
+                        .add(entry);
             }
         }
         additions.addAll(lane.pushes);
-        if (reduced.isEmpty() && gone.isEmpty() && !lane.pushes.isEmpty()) {
-            moves.subList(firstMove, moves.size()).clear();
+        if (isWhole && !lane.pushes.isEmpty()) {
             pieces.add(piece(group, lane.pushes));
         }
-        overwritten.addAll(reduced.isEmpty() ? List.of() : List.of(piece(reduced, lane.pushes)));
-        overwritten.addAll(gone.isEmpty() ? List.of() : List.of(piece(gone, List.of())));
         return true;
+    }
+
+    private CausalContext removersOf(QueuedEntry<R> entry, Attempt attempt) {
+        return entry.removers(attempt).stream()
+                .map(event -> Objects.requireNonNull(entryWith(event)).events)
+                .reduce(CausalContext.empty(), CausalContext::join);
     }
 
     private Piece<R> setAside(List<QueuedEntry<R>> entries) {
@@ -226,9 +254,12 @@ public final class Reissuer<R> {
                 log.encode(pushes));
     }
 
-    private void move(QueuedEntry<R> entry, Optional<Message.AnyPush> successor) {
+    /* Returns the new events of the entry. */
+    private CausalContext move(QueuedEntry<R> entry, Optional<Message.AnyPush> successor) {
+        CausalContext events = eventsOf(successor.map(List::of).orElse(List.of()));
         empty(entry);
-        moves.add(new Move(entry.events, eventsOf(successor.map(List::of).orElse(List.of()))));
+        moves.add(new Move(entry.events, events));
+        return events;
     }
 
     private static CausalContext eventsOf(List<Message.AnyPush> pushes) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.queue;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +12,8 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.NewNames;
-import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Versions;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Causal;
@@ -29,6 +31,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
     private final Supplier<ObjectEntry<T, D, C>> empty;
     private final NewNames names;
     private final MutableCausalContext heldBack = new MutableCausalContext();
+    private final List<StoreEdit> edits = new ArrayList<>();
 
     /* the object with all edits as they were made, and with those that are issued so far */
     private final ObjectEntry<T, D, C> made;
@@ -72,7 +75,9 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         D delta = codec.decode(made.type().format(), part.row().content());
         Object before = made.content();
         made.joinDelta(delta);
-        return new StoreEdit(events, part, delta, before, made.content());
+        StoreEdit edit = new StoreEdit(events, part, delta, before, made.content());
+        edits.add(edit);
+        return edit;
     }
 
     @Override
@@ -82,12 +87,14 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
 
     private final class StoreEdit implements Edit {
 
+        private final int index = edits.size();
         private final CausalContext events;
         private final Message.Part part;
         private final D delta;
         private final Object before;
         private final Object after;
         private final Map<Object, Object> memory = new HashMap<>(0);
+        private boolean isWhole;
 
         StoreEdit(CausalContext events, Message.Part part, D delta, Object before, Object after) {
             this.events = events;
@@ -103,7 +110,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
                 return Issued.asMade(part, lane, List.of(), true, this::keepAsMade);
             }
             try {
-                return reissue(lane);
+                return reissue(lane, lane.purpose == Purpose.HOLD_BACK ? made.content() : after);
             } catch (ArithmeticException overflow) { // the total fits only with the amounts that are left out
                 return Issued.asMade(
                         part, lane, lastLeftOut == null ? List.of() : List.of(lastLeftOut), false, () -> {});
@@ -111,17 +118,19 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         }
 
         @SuppressWarnings({"unchecked", "rawtypes"}) // the result has the class of the delta or of its store
-        private Issued reissue(Lane lane) {
+        private Issued reissue(Lane lane, Object later) {
             long first = lane.last();
             Reissuing edit = new Reissuing(
                     new Reissuing.Source(events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, memory),
                     lane.purpose,
                     lane.author,
                     lane.keepsNumbers ? null : lane::next);
+            if (isWhole) {
+                edit.keepAll();
+            }
             Object content = edit.of(
                     delta instanceof Causal<?> causal ? causal.store() : delta,
-                    new Versions<>(
-                            present.content(), before, lane.purpose == Purpose.HOLD_BACK ? made.content() : after));
+                    new Versions<>(present.content(), before, later));
             D result = content instanceof DotStore store ? (D) new Causal(store, edit.context()) : (D) content;
             if (result.isBottom()
                     && lane.purpose != Purpose.SET_ASIDE) { // work names also what its user has only cleared
@@ -139,6 +148,43 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
                     () -> present.joinDelta(whole));
         }
 
+        @Override
+        public void keepWhole() {
+            isWhole = true;
+        }
+
+        @Override
+        public List<Dot> removers() {
+            List<Dot> found = new ArrayList<>();
+            int last = edits.size() - 1;
+            findRemovers(index, restAfter(index), last, restAfter(last), found);
+            return found;
+        }
+
+        /* Content only gets less, so no edit between two with the same rest has removed any. */
+        private void findRemovers(int low, byte[] restAtLow, int high, byte[] restAtHigh, List<Dot> found) {
+            if (Arrays.equals(restAtLow, restAtHigh)) {
+                return;
+            } else if (high == low + 1) {
+                found.add(edits.get(high).event());
+                return;
+            }
+            int middle = (low + high) >>> 1;
+            byte[] rest = restAfter(middle);
+            findRemovers(low, restAtLow, middle, rest, found);
+            findRemovers(middle, rest, high, restAtHigh, found);
+        }
+
+        private byte[] restAfter(int edit) {
+            Message.Part rest = reissue(Lane.inPlace(Purpose.HOLD_BACK, events.origin(0)), edits.get(edit).after)
+                    .part();
+            return rest == null ? new byte[0] : rest.row().content();
+        }
+
+        private Dot event() {
+            return new Dot(events.origin(0), part.last());
+        }
+
         private void keepAsMade() {
             present.joinDelta(delta);
         }
@@ -151,7 +197,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
                 Issued unused = issue(Lane.inPlace(Purpose.SEND, events.origin(0)));
                 heldBack.addAll(events);
             }
-            lastLeftOut = new Dot(events.origin(0), part.last());
+            lastLeftOut = event();
         }
     }
 

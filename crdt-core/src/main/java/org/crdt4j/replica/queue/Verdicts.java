@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +37,22 @@ public final class Verdicts<R> {
             this.outcome = outcome;
             this.reason = reason;
         }
+
+        /** Returns this verdict, unless another one prevails. */
+        Verdict<R> stronger(@Nullable Verdict<R> other) {
+            return other != null && other.outcome.compareTo(outcome) > 0 ? other : this;
+        }
     }
 
     private final Map<CausalContext, Verdict<R>> byEvents = new LinkedHashMap<>();
+
+    /* the entries with a value that the server may be unable to take */
+    final MutableCausalContext obstacles = new MutableCausalContext();
+
+    /* the entries that an earlier step has reduced; each of them together with its removers; and those that have to join their removers */
+    final MutableCausalContext reduced = new MutableCausalContext();
+    final List<CausalContext> links = new ArrayList<>();
+    final MutableCausalContext joining = new MutableCausalContext();
     final Map<ReplicaId, Verdict<R>> earlier = new HashMap<>();
     final Map<String, Verdict<R>> byObject = new HashMap<>();
     final List<byte[]> otherDefaults = new ArrayList<>();
@@ -48,12 +62,35 @@ public final class Verdicts<R> {
 
     /** Sets the entries with some events aside, as one piece of work. */
     public void setAside(CausalContext events, R reason) {
-        byEvents.put(events, new Verdict<>(Outcome.SET_ASIDE, reason));
+        byEvents.merge(events, new Verdict<>(Outcome.SET_ASIDE, reason), Verdict::stronger);
     }
 
-    /** Holds back the entries with some events. */
+    /** Holds back the entries with some events, because of their own values. */
     public void holdBack(CausalContext events, R reason) {
-        byEvents.put(events, new Verdict<>(Outcome.HELD_BACK, reason));
+        byEvents.merge(events, new Verdict<>(Outcome.HELD_BACK, reason), Verdict::stronger);
+        obstacles.addAll(events);
+    }
+
+    /** Names entries that an earlier step may have held back because of their own values. */
+    public void mayBeObstacles(CausalContext events) {
+        obstacles.addAll(events);
+    }
+
+    /** Holds back {@linkplain #reducedBy reduced} entries, in one piece of work with their removers. */
+    public void holdWithRemovers(CausalContext rest, R reason) {
+        byEvents.merge(rest, new Verdict<>(Outcome.HELD_BACK, reason), Verdict::stronger);
+        joining.addAll(rest);
+    }
+
+    /** Drops the entries with some events. Entries that need them are set aside. */
+    public void drop(CausalContext events, R reason) {
+        byEvents.merge(events, new Verdict<>(Outcome.DISCARDED, reason), Verdict::stronger);
+    }
+
+    /** Names entries that an earlier step has reduced, and whose whole content the caller still has. */
+    public void reducedBy(CausalContext rest, CausalContext removers) {
+        reduced.addAll(rest);
+        links.add(rest.join(removers));
     }
 
     /** Holds back all entries that change an object, because its initial content cannot go up. */
@@ -85,11 +122,17 @@ public final class Verdicts<R> {
     /** Returns the verdict that names an entry itself, or null. */
     @Nullable
     Verdict<R> of(ReplicaId origin, long event) {
+        Verdict<R> verdict = null;
         for (Map.Entry<CausalContext, Verdict<R>> named : byEvents.entrySet()) {
             if (named.getKey().covers(origin, event)) {
-                return named.getValue();
+                verdict = stronger(verdict, named.getValue());
             }
         }
-        return earlier.get(origin);
+        return stronger(verdict, earlier.get(origin));
+    }
+
+    /** Returns the verdict that prevails, and the first of two equal ones. */
+    static <R> @Nullable Verdict<R> stronger(@Nullable Verdict<R> one, @Nullable Verdict<R> other) {
+        return one == null ? other : one.stronger(other);
     }
 }

@@ -153,6 +153,16 @@ final class Backlog {
                 verdicts.keepHolding(work.identity(), work.reason());
             }
         }
+        /* Only the server knows which values have a class that it lacks. */
+        Set<ReplicaId> ofClasses = identitiesOf(held.stream()
+                .filter(work -> work.reason().kind() == SyncReason.Kind.CONFLICTING_CLASSES)
+                .toList());
+        for (Entry entry : held.isEmpty() ? List.<Entry>of() : heldEntries()) {
+            if (entry.isTooLarge() || ofClasses.contains(entry.origin())) {
+                verdicts.mayBeObstacles(entry.events());
+            }
+        }
+        waiting(Entry::isTooLarge).forEach(entry -> verdicts.mayBeObstacles(entry.events()));
         track.heldBack.objectsOfRefusedContent().forEach(verdicts::holdBack);
         return verdicts;
     }

@@ -180,15 +180,10 @@ final class Receipts {
      */
     void moved(List<Reissued.Move> moves) {
         long edit = track.edited();
-        NavigableMap<Dot, Reissued.Move> byEvent = new TreeMap<>();
-        moves.forEach(
-                move -> byEvent.put(new Dot(move.from().origin(0), move.from().intervals(0)[0]), move));
+        Moves byEvent = new Moves(moves);
         synchronized (this) {
             for (Receipt receipt : waiting.keys(each -> !moves.isEmpty())) {
-                receipt.events.forEachInterval((origin, first, last) -> byEvent.subMap(
-                                new Dot(origin, first), true, new Dot(origin, last), true)
-                        .values()
-                        .forEach(move -> follow(receipt, move, edit)));
+                byEvent.of(receipt.events).forEach(move -> follow(receipt, move, edit));
             }
         }
         track.considerSoon();

@@ -116,7 +116,7 @@ final class Shelf {
         List<Work> all = bySpace.getOrDefault(space, List.of());
         return all.isEmpty()
                 ? all
-                : all.stream().filter(work -> !work.isDiscarded()).toList();
+                : all.stream().filter(Work::isListed).toList();
     }
 
     /** Returns the work whose changes are still in their space: what is held back, and what was discarded after that. */
@@ -126,12 +126,12 @@ final class Shelf {
 
     private static List<Work> inSpace(String space, List<Work> all) {
         return all.stream()
-                .filter(work -> work.space().equals(space) && work.place() != Work.Place.ASIDE)
+                .filter(work -> work.space().equals(space) && (work.isHeldBack() || work.isDiscarded()))
                 .toList();
     }
 
-    /** Returns the work of a space that is listed or discarded. */
-    List<Work> withDiscarded(String space) {
+    /** Returns the work of a space that is listed, discarded or an original. */
+    List<Work> withHidden(String space) {
         return bySpace.getOrDefault(space, List.of());
     }
 
@@ -140,7 +140,7 @@ final class Shelf {
         List<Work> all = stored();
         Set<Work> now =
                 all.stream().filter(work -> work.space().equals(track.space)).collect(Collectors.toSet());
-        Set<Work> known = new HashSet<>(withDiscarded(track.space));
+        Set<Work> known = new HashSet<>(withHidden(track.space));
         if (!now.equals(known)) {
             show(all);
         }
@@ -156,8 +156,9 @@ final class Shelf {
         if (number != track.knownStep) {
             track.knownStep = number;
             load();
-            withDiscarded(track.space)
-                    .forEach(work -> track.receipts.fail(work.entries(), work.reason(), work.isHeldBack()));
+            for (Work work : withHidden(track.space)) {
+                track.receipts.fail(work.entries(), work.reason(), work.isHeldBack() || work.isOriginal());
+            }
         }
     }
 
@@ -174,7 +175,7 @@ final class Shelf {
     List<SetAsideWork> list() {
         Store unused = client.spaces.store(); // throws once the spaces are closed
         return stored().stream()
-                .filter(work -> !work.isDiscarded())
+                .filter(Work::isListed)
                 .<SetAsideWork>map(work -> new Entry(this, work))
                 .toList();
     }
@@ -182,12 +183,17 @@ final class Shelf {
     /** Stores changes of a space that the server does not have. A repeated call with the same key replaces the work. */
     void keep(String space, String key, SyncReason reason, int generation, OwnChanges changes) {
         Edit edit = new Edit();
-        edit.add(space, key, generation, new Piece(CausalContext.empty(), reason, changes, Work.Place.ASIDE));
+        edit.add(space, key, generation, Piece.aside(CausalContext.empty(), reason, changes));
         write(edit);
     }
 
     /** Work that is to be stored, with the events that it had in the queue. */
-    record Piece(CausalContext entries, SyncReason reason, OwnChanges changes, Work.Place place) {}
+    record Piece(CausalContext entries, SyncReason reason, OwnChanges changes, Work.Place place, Work.@Nullable Links links) {
+
+        static Piece aside(CausalContext entries, SyncReason reason, OwnChanges changes) {
+            return new Piece(entries, reason, changes, Work.Place.ASIDE, null);
+        }
+    }
 
     /** Returns the mark of the {@link LastStep} in a space. */
     byte @Nullable [] lastStep(String space) {
@@ -198,11 +204,13 @@ final class Shelf {
      * Stores the work of a step in one commit, in place of some earlier work.
      *
      * @param before the mark of the last step when this one began
+     * @param changed new descriptions of earlier work
      * @return false, with nothing changed, if another program has taken a step since
      */
     @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
-    boolean record(Track track, byte @Nullable [] before, LastStep step, List<Piece> pieces, List<Work> replaced) {
+    boolean record(Track track, byte @Nullable [] before, LastStep step, List<Piece> pieces, List<Work> changed, List<Work> replaced) {
         Edit edit = new Edit();
+        changed.forEach(edit::describe);
         replaced.forEach(edit::remove);
         for (Piece piece : pieces) {
             String key =
@@ -218,6 +226,11 @@ final class Shelf {
             show(edit);
         }
         return isWritten;
+    }
+
+    /** Returns the time for new work, as exactly as it is stored. */
+    Instant now() {
+        return client.device.time().instant().truncatedTo(ChronoUnit.MILLIS);
     }
 
     /** Stores another description of some work. */
@@ -244,6 +257,10 @@ final class Shelf {
                 .filter(work -> version.covers(work.end()))
                 .filter(work -> work.isHeldBack() || reason.kind() != SyncReason.Kind.NO_ACCESS)
                 .forEach(edit::remove);
+        all.stream()
+                .filter(work -> work.space().equals(track.space) && work.isOriginal())
+                .filter(work -> reason.kind() != SyncReason.Kind.NO_ACCESS)
+                .forEach(edit::remove);
         if (reason.kind() == SyncReason.Kind.RESET) { // the application gives up all that the server has not taken
             all.stream()
                     .filter(work -> work.space().equals(track.space) && (work.awaitsAccess() || work.isHeldBack()))
@@ -258,7 +275,7 @@ final class Shelf {
                 track.space,
                 "generation " + head.generation(),
                 track.cursor.signed().generation(),
-                new Piece(CausalContext.empty(), reason, changes, Work.Place.ASIDE));
+                Piece.aside(CausalContext.empty(), reason, changes));
         if (reason.kind() == SyncReason.Kind.NO_ACCESS) { // for other programs, which may have unstored changes
             Output generations = new Output()
                     .count(head.generation())
@@ -292,18 +309,18 @@ final class Shelf {
                 return;
             }
             String mark = PREFIX + UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8));
-            Instant now = client.device.time().instant().truncatedTo(ChronoUnit.MILLIS);
             describe(new Work(
                     mark,
                     space,
                     piece.reason,
-                    now,
+                    now(),
                     generation,
                     changes.from(),
                     changes.to(),
                     changes.objects(),
                     piece.place,
-                    piece.entries));
+                    piece.entries,
+                    piece.links));
             marks.put(CHANGES + mark, Entries.pack(changes.messages()));
             marks.put(SURROUNDINGS + mark, Entries.pack(changes.surroundings()));
         }
@@ -335,7 +352,7 @@ final class Shelf {
         all.removeIf(work -> edit.marks.containsKey(work.mark()));
         for (Work work : edit.written) {
             all.add(work);
-            if (!work.isDiscarded()) {
+            if (work.isListed()) {
                 Client.LOGGER.log(
                         Level.INFO,
                         "unsent changes of space ''{0}'' were set aside: {1}",
@@ -356,7 +373,9 @@ final class Shelf {
 
     /** Discards the work of a space that this program or another one has held back. */
     void discardHeldBack(String space) {
-        discard(inSpace(space, stored()));
+        discard(stored().stream()
+                .filter(work -> work.space().equals(space) && work.place() != Work.Place.ASIDE)
+                .toList());
     }
 
     /* Only the server can tell whether it has taken an attempt, so work that is held back leaves its space with the next upload. */
@@ -366,8 +385,10 @@ final class Shelf {
             if (work.mark().equals(mark) && work.isHeldBack()) {
                 describe(work.in(Work.Place.DISCARDED));
                 client.edited(work.space());
-            } else if (work.mark().equals(mark) && !work.isDiscarded()) {
-                discard(List.of(work));
+            } else if (work.mark().equals(mark)) {
+                discard(withHidden(space).stream()
+                        .filter(each -> each.equals(work) || (each.isOriginal() && work.awaitsAccess()))
+                        .toList());
             }
         }
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -13,8 +14,9 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.queue.Entry;
-import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.replica.queue.Reissued.Piece;
+import org.crdt4j.replica.queue.Reissued.Reduction;
+import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.replica.queue.Verdicts;
 import org.crdt4j.spaces.loaded.DeviceLog;
 import org.crdt4j.spaces.store.Store;
@@ -43,6 +45,7 @@ final class Step {
     final Verdicts<SyncReason> verdicts;
 
     private final Backlog backlog;
+    private final Originals originals;
     private final Track track;
     private final Client client;
     private final DeviceLog log;
@@ -63,6 +66,7 @@ final class Step {
             throw new Postponed();
         }
         verdicts = backlog.verdicts();
+        originals = new Originals(backlog, verdicts);
         log = new DeviceLog(client.spaces.deviceStore(), backlog.loaded, client.spaces.settings());
     }
 
@@ -76,13 +80,20 @@ final class Step {
     /** Deletes the work of steps that the log has never shown. */
     static void dropUnfinished(Backlog backlog) {
         Client client = backlog.track.client;
-        List<Work> unfinished = client.shelf.withDiscarded(backlog.track.space).stream()
+        List<Work> unfinished = client.shelf.withHidden(backlog.track.space).stream()
                 .filter(work -> backlog.hasContentOf(work.entries()))
                 .toList();
         if (unfinished.stream().anyMatch(work -> isUnderWay(client, work.time()))) {
             throw new Postponed();
         }
-        client.shelf.discard(unfinished);
+        for (Work work : unfinished) {
+            if (work.links() != null && !work.isOriginal()) {
+                client.shelf.describe(work.asOriginal());
+            }
+        }
+        client.shelf.discard(unfinished.stream()
+                .filter(work -> work.links() == null || work.isOriginal())
+                .toList());
     }
 
     /** Holds back entries that the server cannot take now. */
@@ -104,11 +115,15 @@ final class Step {
     boolean take(List<byte[]> arriving, Runnable reception) {
         log.expect(arriving);
         Reissued<SyncReason> result = reissue();
+        while (result != null && originals.shareOutcomes(result)) {
+            result = reissue();
+        }
         if (result == null || result.replacements().isEmpty()) {
             return false;
         }
+        Set<ReplicaId> identities = result.ended();
         List<Work> ended = backlog.held.stream()
-                .filter(work -> result.ended().contains(work.identity()))
+                .filter(work -> identities.contains(work.identity()))
                 .toList();
         record(result, ended);
         log.apply(result, reception);
@@ -130,26 +145,34 @@ final class Step {
         OwnChanges.Sources sources = log.sources(List.of());
         List<Shelf.Piece> pieces = new ArrayList<>();
         for (Piece<SyncReason> piece : result.setAside()) {
-            VersionVector base = before(piece.entries());
-            OwnChanges changes = OwnChanges.ofReissued(backlog.loaded.replica(), base, piece.pushes(), sources);
-            pieces.add(new Shelf.Piece(piece.entries(), piece.reason(), changes, Work.Place.ASIDE));
+            pieces.add(Shelf.Piece.aside(piece.entries(), piece.reason(), readable(piece, sources)));
+        }
+        Moves moves = new Moves(result.moved());
+        for (Reduction<SyncReason> reduction : result.reductions()) {
+            Piece<SyncReason> piece = reduction.original();
+            if (!piece.pushes().isEmpty()) {
+                Work.Links links = Originals.linksOf(reduction, result, moves);
+                pieces.add(new Shelf.Piece(
+                        piece.entries(), piece.reason(), readable(piece, sources), Work.Place.ORIGINAL, links));
+            }
         }
         for (Piece<SyncReason> piece : result.heldBack()) {
             OwnChanges read = OwnChanges.ofReissued(backlog.loaded.replica(), backlog.version, piece.pushes(), sources);
             VersionVector end = backlog.version.join(Backlog.lastEventsOf(piece.events()));
             OwnChanges changes = new OwnChanges(read.from(), end, read.objects(), read.messages(), read.surroundings());
-            pieces.add(new Shelf.Piece(piece.entries(), piece.reason(), changes, Work.Place.HELD_BACK));
+            pieces.add(new Shelf.Piece(piece.entries(), piece.reason(), changes, Work.Place.HELD_BACK, null));
         }
         LastStep next = new LastStep(
                 LastStep.of(lastStep).number() + 1, client.device.time().instant(), result.emptied());
-        if (!client.shelf.record(
-                track,
-                lastStep,
-                next,
-                pieces,
-                ended.stream().filter(Work::isHeldBack).toList())) {
+        List<Work> replaced = new ArrayList<>(originals.discarded);
+        ended.stream().filter(Work::isHeldBack).forEach(replaced::add);
+        if (!client.shelf.record(track, lastStep, next, pieces, originals.after(result, moves), replaced)) {
             throw new Postponed();
         }
+    }
+
+    private OwnChanges readable(Piece<SyncReason> piece, OwnChanges.Sources sources) {
+        return OwnChanges.ofReissued(backlog.loaded.replica(), before(piece.entries()), piece.pushes(), sources);
     }
 
     /* Returns the version without some events and the later ones of their identities. The dots in the edits of an own type stay as they were. */
@@ -163,9 +186,10 @@ final class Step {
 
     private void report(Reissued<SyncReason> result, List<Work> ended) {
         track.receipts.setAside(result.setAside());
-        result.overwritten()
-                .forEach(piece -> track.receipts.fail(
-                        piece.entries(), piece.reason(), !piece.events().isEmpty()));
+        for (Reduction<SyncReason> reduction : result.reductions()) {
+            Piece<SyncReason> piece = reduction.original();
+            track.receipts.fail(piece.entries(), piece.reason(), !reduction.rest().isEmpty());
+        }
         result.heldBack().forEach(piece -> track.receipts.fail(piece.entries(), piece.reason(), true));
         track.receipts.moved(result.moved());
         if (isAfterRefusal || ended.stream().anyMatch(track.heldBack::wasNotTaken)) {

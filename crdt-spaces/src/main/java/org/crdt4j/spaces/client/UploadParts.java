@@ -72,6 +72,7 @@ final class UploadParts {
     private Optional<UploadPlan> tryToPlan() {
         Step.dropUnfinished(backlog);
         HeldBack.giveUpMissing(backlog);
+        Originals.dropSettled(backlog);
         track.heldBack.forgetContentIn(backlog.droppedContent());
         List<Entry> tooLarge = backlog.waiting(Entry::isTooLarge);
         if (tooLarge.isEmpty() && !backlog.isOutOfOrder()) {

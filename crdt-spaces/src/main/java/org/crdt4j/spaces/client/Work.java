@@ -15,6 +15,7 @@ import org.crdt4j.spaces.protocol.Output;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The description of changes that were set aside. The changes themselves are stored beside it.
@@ -25,6 +26,7 @@ import org.crdt4j.spaces.sync.SyncReason;
  * @param end the version to which they lead
  * @param place where they are
  * @param entries the events that they had in the queue, if a {@link Step} has taken them out of it
+ * @param links null unless it is or was one of the {@link Originals}
  */
 record Work(
         String mark,
@@ -36,9 +38,18 @@ record Work(
         VersionVector end,
         Set<String> objects,
         Place place,
-        CausalContext entries) {
+        CausalContext entries,
+        @Nullable Links links) {
 
-    /* Format 2 adds the entries. Its held-back work may also have several pushes. */
+    /**
+     * The entries on which an original waits, by all events that they have had.
+     *
+     * @param rest what is left of it in the queue
+     * @param removers the entries that have removed its other content
+     */
+    record Links(CausalContext rest, CausalContext removers) {}
+
+    /* Format 2 adds the entries and the links. Its held-back work may also have several pushes. */
     private static final int FORMAT = 1;
     private static final int FORMAT_WITH_ENTRIES = 2;
 
@@ -49,10 +60,12 @@ record Work(
         /** They are in their space, under an identity of their own, which uploads leave out until the server can take it. */
         HELD_BACK,
         /** They were held back, and the application has discarded them. They leave their space once the server has said that it lacks them. */
-        DISCARDED
+        DISCARDED,
+        /** They are in their space without some of their content. The application does not see them; {@link Originals} explains that. */
+        ORIGINAL
     }
 
-    private static final List<Place> PLACES = List.of(Place.ASIDE, Place.HELD_BACK, Place.DISCARDED);
+    private static final List<Place> PLACES = List.of(Place.ASIDE, Place.HELD_BACK, Place.DISCARDED, Place.ORIGINAL);
 
     boolean isHeldBack() {
         return place == Place.HELD_BACK;
@@ -60,6 +73,15 @@ record Work(
 
     boolean isDiscarded() {
         return place == Place.DISCARDED;
+    }
+
+    boolean isOriginal() {
+        return place == Place.ORIGINAL;
+    }
+
+    /** Whether the application sees it. */
+    boolean isListed() {
+        return place == Place.ASIDE || isHeldBack();
     }
 
     /** Returns the identity of work that is or was held back. */
@@ -77,7 +99,21 @@ record Work(
     }
 
     Work in(Place newPlace) {
-        return new Work(mark, space, reason, time, generation, base, end, objects, newPlace, entries);
+        return new Work(mark, space, reason, time, generation, base, end, objects, newPlace, entries, links);
+    }
+
+    Work withLinks(Links newLinks) {
+        return new Work(mark, space, reason, time, generation, base, end, objects, place, entries, newLinks);
+    }
+
+    /** Returns an original as work that a step has set aside, when it emptied some events. */
+    Work setAside(SyncReason newReason, Instant now, CausalContext emptied) {
+        return new Work(mark, space, newReason, now, generation, base, end, objects, Place.ASIDE, emptied, links);
+    }
+
+    /** Returns such work as an original again, because the log has lost that step. */
+    Work asOriginal() {
+        return new Work(mark, space, reason, time, generation, base, end, objects, Place.ORIGINAL, CausalContext.empty(), links);
     }
 
     /** Whether it is sent when the user may write to its space again. */
@@ -87,12 +123,13 @@ record Work(
 
     /** Returns this work as one that is not held back. */
     Work withReason(SyncReason newReason) {
-        return new Work(mark, space, newReason, time, generation, base, end, objects, Place.ASIDE, entries);
+        return new Work(mark, space, newReason, time, generation, base, end, objects, Place.ASIDE, entries, links);
     }
 
     byte[] toBytes() {
+        boolean isPlain = entries.isEmpty() && links == null;
         Output out = new Output()
-                .count(entries.isEmpty() ? FORMAT : FORMAT_WITH_ENTRIES)
+                .count(isPlain ? FORMAT : FORMAT_WITH_ENTRIES)
                 .text(space)
                 .reason(reason);
         out.number(time.toEpochMilli()).count(generation + 1L);
@@ -101,7 +138,10 @@ record Work(
         out.count(objects.size());
         objects.forEach(out::text);
         out.count(PLACES.indexOf(place));
-        return (entries.isEmpty() ? out : out.events(entries)).toBytes();
+        if (!isPlain) {
+            out.events(entries).count(links == null ? 0 : 1);
+        }
+        return (links == null ? out : out.events(links.rest).events(links.removers)).toBytes();
     }
 
     static Work of(Store.Mark mark) {
@@ -138,6 +178,7 @@ record Work(
                 end,
                 Collections.unmodifiableSet(objects),
                 PLACES.get(in.count(PLACES.size() - 1)),
-                hasEntries ? in.events() : CausalContext.empty());
+                hasEntries ? in.events() : CausalContext.empty(),
+                hasEntries && in.count(1) == 1 ? new Links(in.events(), in.events()) : null);
     }
 }

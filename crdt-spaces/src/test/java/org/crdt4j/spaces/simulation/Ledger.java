@@ -37,9 +37,6 @@ final class Ledger {
 
     final List<Change> changes = new ArrayList<>();
 
-    /** Whether a rule has thrown, which a device reports like a refusal. */
-    boolean hasRuleThrown;
-
     private final Set<String> written = new HashSet<>();
     private int numbers = Edit.DEFAULT;
 
@@ -134,11 +131,7 @@ final class Ledger {
         } else if (isObstacle(refusal.reason()) && !change.mayBeHeld) {
             throw finding(Finding.Kind.FALSE_FAILURE, change, "depends on no value that the server cannot take", rest);
         }
-        return !mayStillBeSent(refusal, change);
-    }
-
-    private boolean mayStillBeSent(SyncException failure, Change change) {
-        return failure.reason().kind() != SyncReason.Kind.RULE || hasRuleThrown || change.mayBeHeld;
+        return !refusal.mayStillBeSent();
     }
 
     static boolean isObstacle(SyncReason reason) {
@@ -149,15 +142,31 @@ final class Ledger {
     private Set<Change> excused(Rest rest, Map<Change, Outcome> outcomes) {
         Set<Change> held = withDependents(
                 change -> change.mayBeDiscarded
+                        || (change.mayBeHeld && isWhollyReplaced(change))
                         || (change.buildsOnRefusedDefaults && rest.lacksDefaults)
                         || (rest.isServerOld && change.edits.stream().anyMatch(edit -> stillBlocks(edit, outcomes))),
-                change -> Stream.concat(change.needs.stream(), change.replaces.stream()),
+                change -> Stream.of(change.needs.stream(), change.replaces.stream(), removersOfHeld(change))
+                        .flatMap(Function.identity()),
                 outcomes);
         return withDependents(
                 change -> held.contains(change)
                         || change.edits.stream().anyMatch(edit -> edit.sort == Edit.Sort.FORBIDDEN),
-                change -> change.needs.stream(),
+                change -> Stream.concat(change.needs.stream(), removersOfHeld(change)),
                 outcomes);
+    }
+
+    /* What is left of a held-back change has no meaning without the changes that have removed its other values. */
+    private static Stream<Change> removersOfHeld(Change change) {
+        return change.mayBeHeld
+                ? change.edits.stream()
+                        .flatMap(edit -> edit.perhapsReplacedBy.stream())
+                        .filter(later -> later.author.equals(change.author))
+                : Stream.empty();
+    }
+
+    /* Nothing of such a change is left to send, so its confirmation fails. */
+    private static boolean isWhollyReplaced(Change change) {
+        return change.failure() != null && change.edits.stream().noneMatch(edit -> edit.perhapsReplacedBy.isEmpty());
     }
 
     private static boolean stillBlocks(Edit edit, Map<Change, Outcome> outcomes) {
@@ -197,14 +206,14 @@ final class Ledger {
         }
     }
 
-    /* A removal that is set aside takes nothing from a change that is stored, except for a value that could not be sent. */
+    /* A removal that is set aside takes nothing from a change that is stored. */
     private static boolean mayBeAbsent(Edit edit, Map<Change, Outcome> outcomes) {
         Change change = edit.change;
         if (edit.mayHaveExpired) {
             return true;
         } else if (outcomes.get(change) == Outcome.STORED) {
             return edit.perhapsReplacedBy.stream()
-                    .anyMatch(later -> outcomes.get(later) != Outcome.NOT_STORED || edit.isObstacle());
+                    .anyMatch(later -> outcomes.get(later) != Outcome.NOT_STORED);
         }
         return !edit.perhapsReplacedBy.isEmpty()
                 || change.mayBeDiscarded

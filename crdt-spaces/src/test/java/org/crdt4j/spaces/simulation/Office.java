@@ -95,7 +95,6 @@ final class Office implements World.Application {
 
     private Verdict judge(String user, Upload upload) {
         if (isRuleDown) {
-            ledger.hasRuleThrown = true;
             throw new IllegalStateException("the database of the rule does not answer");
         }
         for (String name : upload.names()) {
