@@ -118,6 +118,12 @@ public interface WireInput {
     @InternalApi
     default void noteRemoval(ReplicaId origin, long event) {}
 
+    /** Returns whether the dots get other names while they are read, and so may not be in the order in which they were written. */
+    @InternalApi
+    default boolean renamesDots() {
+        return false;
+    }
+
     /**
      * Reads a part of the message in which a value of a later version of the application becomes an {@link UnknownValue}. A reader that has to
      * check all values refuses such a value here too.

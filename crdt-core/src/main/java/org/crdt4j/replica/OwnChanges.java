@@ -9,10 +9,11 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.platform.Logger;
 import org.crdt4j.replica.upload.DotlessChanges;
 import org.crdt4j.replica.upload.Surroundings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes that a client keeps apart from their replica, since the server has not stored them.
@@ -47,7 +48,7 @@ public record OwnChanges(
     /** Takes all changes beyond a version. Like an {@linkplain ReplicaLog#upload upload}, this may make events. */
     public static OwnChanges since(Replica replica, VersionVector from, Sources sources) {
         return ReplicaLog.of(replica)
-                .atomically(() -> of(replica, from, messagesSince(replica, from, sources), sources, false));
+                .atomically(() -> of(replica, from, messagesSince(replica, from, sources), sources));
     }
 
     /* If the changes cannot be separated, it is better to keep too much than to lose one. */
@@ -72,20 +73,18 @@ public record OwnChanges(
     }
 
     /** Takes entries of the queue that were issued again under an identity of their own, before the replica has followed that step. */
-    public static OwnChanges ofReissued(Replica replica, VersionVector from, List<byte[]> messages, Sources sources) {
-        return ReplicaLog.of(replica).atomically(() -> of(replica, from, messages, sources, true));
+    public static OwnChanges ofReissued(Replica replica, VersionVector from, List<byte[]> messages) {
+        return ReplicaLog.of(replica).atomically(() -> of(replica, from, messages, null));
     }
 
-    private static OwnChanges of(
-            Replica replica, VersionVector from, List<byte[]> messages, Sources sources, boolean isReissued) {
+    /* The sources are null for a new identity, which has no earlier totals. */
+    private static OwnChanges of(Replica replica, VersionVector from, List<byte[]> messages, @Nullable Sources sources) {
         List<byte[]> found = new ArrayList<>();
         try {
             Surroundings surroundings = surroundings(replica, messages);
             found.addAll(surroundings.outlines(replica.state()));
-            if (isReissued
-                    ? surroundings.hasSequenceOperations()
-                    : surroundings.hasCounters()) { // a new identity has no earlier totals
-                found.addAll(earlierCounts(surroundings, sources, dot -> isReissued || from.covers(dot)));
+            if (sources != null && surroundings.hasCounters()) {
+                found.addAll(earlierCounts(surroundings, sources, from::covers));
             }
         } catch (CrdtException beyondALimit) { // the changes must be kept in any case
             LOGGER.log(

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.Confirmation;
-import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.Lattice.Both;
+import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.PersistentSet;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +108,7 @@ final class Progress<P> extends AbstractSet<P> {
     private record Counting<P>(
             Lattice<Map<Set<P>, Optional<Integer>>> seals,
             Lattice<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> product)
-            implements Lattice<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> {
+            implements Lattice<Both<Map<Set<P>, Optional<Integer>>, Set<P>>>, Reissuable.SelfContained {
 
         @Override
         public Both<Map<Set<P>, Optional<Integer>>, Set<P>> bottom() {

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.Reissuing.Purpose;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.queue.Verdicts.Outcome;
 
@@ -85,8 +84,7 @@ final class HeldGroups<R> {
         return entry.is(Outcome.HELD_BACK)
                 && !entry.isIn(verdicts.joining)
                 && Collections.disjoint(entry.objects, unsettled)
-                && !entry.issue(Lane.inPlace(Purpose.HOLD_BACK, entry.push.origin()))
-                        .hasLostContent();
+                && !entry.issue(Lane.trial()).hasLostContent();
     }
 
     private List<List<QueuedEntry<R>>> connected(List<QueuedEntry<R>> entries) {

@@ -33,6 +33,11 @@ final class Lane {
         return new Lane(purpose, origin, true);
     }
 
+    /** Returns a lane for finding out what a held-back entry would lose. The result must not be kept. */
+    static Lane trial() {
+        return new Lane(Purpose.HOLD_BACK, ReplicaId.of(0), true);
+    }
+
     /** Returns the lane of an identity that has no events. */
     static Lane of(Purpose purpose, ReplicaId identity) {
         return new Lane(purpose, identity, false);

@@ -128,9 +128,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
     }
 
     @Override
-    public void beginPiece() {
-        generations.forEach(generation -> generation.issued = VersionVector.empty());
-    }
+    public void beginPiece() {}
 
     private static int elementsOf(Object operation) {
         if (!(operation instanceof SequenceOperation.Insert insert)) {
@@ -167,7 +165,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                 generation.past =
                         generation.past.join(logged.operation().dependencies()).with(dot.replica(), dot.counter());
                 generation.madeCounts.put(author, before + elements);
-                pasts.add(generation.past.meet(generation.atServer));
+                pasts.add(generation.past);
                 elementsBefore.add(before);
                 dots.add(dot.replica(), dot.counter());
                 if (elements > 0) {
@@ -283,7 +281,10 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                 elements += count;
             }
             Map<ReplicaId, Long> follows = new HashMap<>();
-            edit.pasts.get(index).join(generation.issued).forEach(follows::put);
+            /* Work that is set aside is only read, and its reader skips all that it follows. */
+            VersionVector past = edit.pasts.get(index);
+            (lane.purpose == Purpose.SET_ASIDE ? past : past.meet(generation.atServer).join(generation.issued))
+                    .forEach(follows::put);
             follows.remove(lane.author);
             return new Logged<>(
                     lane.keepsNumbers ? old.event() : lane.next(1),

@@ -195,7 +195,7 @@ public final class Reissuer<R> {
     /* An entry has to lose content if the remover goes ahead of it, or if that content may be what holds it back. */
     private void keepWholeIfPossible(QueuedEntry<R> entry) {
         if (entry.is(Outcome.HELD_BACK) && !entry.isIn(verdicts.obstacles)) {
-            List<Dot> removers = entry.removers(entry.issue(Lane.inPlace(Purpose.HOLD_BACK, entry.push.origin())));
+            List<Dot> removers = entry.removers(entry.issue(Lane.trial()));
             if (!removers.isEmpty()
                     && removers.stream()
                             .allMatch(event -> Objects.requireNonNull(entryWith(event)).is(Outcome.HELD_BACK))) {

@@ -176,7 +176,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         }
 
         private byte[] restAfter(int edit) {
-            Message.Part rest = reissue(Lane.inPlace(Purpose.HOLD_BACK, events.origin(0)), edits.get(edit).after)
+            Message.Part rest = reissue(Lane.trial(), edits.get(edit).after)
                     .part();
             return rest == null ? new byte[0] : rest.row().content();
         }

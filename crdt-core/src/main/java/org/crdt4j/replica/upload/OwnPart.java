@@ -2,16 +2,21 @@
 package org.crdt4j.replica.upload;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.counter.CountStore;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.counter.Rights;
@@ -49,7 +54,7 @@ final class OwnPart {
                 : hasTotals(changes.delta) || isSequence(changes.delta);
     }
 
-    static boolean isSequence(Object delta) {
+    private static boolean isSequence(Object delta) {
         return delta instanceof OperationLog<?, ?> log
                 && log.base().state() instanceof Causal<?> state
                 && state.store() instanceof SequenceStore;
@@ -76,7 +81,7 @@ final class OwnPart {
         if (isWhollyEarlier && isSequence(changes.delta)) {
             Causal<?> state =
                     (Causal<?>) earlier.operations().orElseThrow().object().state();
-            return changes.with(predecessors((OperationLog<?, ?>) changes.delta, state));
+            return changes.with(predecessors((OperationLog<?, ?>) changes.delta, state, state.context()));
         } else if (isWhollyEarlier && hasTotals(changes.delta)) { // this leaves only the origins of the delta
             return changes.with(minus(changes.delta, minus(changes.delta, earlier.hold(Crdt::state))));
         }
@@ -85,18 +90,40 @@ final class OwnPart {
 
     /* The earlier elements count as removed, so inserts beside them go to the start. */
     @SuppressWarnings({"unchecked", "rawtypes"}) // the state is that of the log's object
-    private static Object predecessors(OperationLog log, Causal earlier) {
-        return log.predecessors(new Causal(earlier.store().bottom(), earlier.context()));
+    private static Object predecessors(OperationLog log, Causal state, CausalContext earlier) {
+        return log.predecessors(new Causal(state.store().bottom(), earlier));
     }
 
     /** Returns what lets the operations of a delta take effect without those on which they build; empty for another delta. */
-    static ObjectDelta<?, ?, ?> predecessors(ObjectDelta<?, ?, ?> changes) {
+    static ObjectDelta<?, ?, ?> predecessors(ObjectDelta<?, ?, ?> changes, Codec codec) {
+        if (!(changes.delta instanceof OperationLog<?, ?> log)) {
+            return changes.with(changes.type.bottom());
+        }
         return changes.with(
-                changes.delta instanceof OperationLog<?, ?> log ? predecessors(log) : changes.type.bottom());
+                log.base().state() instanceof Causal<?> none
+                        ? predecessors(log, none, namedOfOthers(changes, log, codec))
+                        : predecessors(log));
     }
 
     private static <S extends Delta<S>> Object predecessors(OperationLog<?, S> log) {
         return log.predecessors(log.base().state());
+    }
+
+    /* Returns the elements and entries of other authors that some operations follow. */
+    private static CausalContext namedOfOthers(ObjectDelta<?, ?, ?> changes, OperationLog<?, ?> log, Codec codec) {
+        Set<Long> authors = new HashSet<>();
+        log.operations().forEach(each -> authors.add(each.operation().dot().replica().id()));
+        MutableCausalContext named = new MutableCausalContext();
+        UnaryOperator<Dot> dots = dot -> {
+            if (!authors.contains(dot.replica().id())) {
+                named.add(dot.replica(), dot.counter());
+            }
+            return dot;
+        };
+        Object unused = codec.decode(
+                new EventWatch<>(changes.type.format(), (origin, event) -> {}, origin -> {}, dots),
+                changes.encode(codec.plain()).content());
+        return named.snapshot();
     }
 
     /** Returns the outlines of the items that a delta edits in an object, as events of the identity of the contexts. */

@@ -113,11 +113,6 @@ public final class Surroundings {
         return deltas.values().stream().anyMatch(OwnPart::hasCounters);
     }
 
-    /** Whether the changes have operations of a text or list, which name earlier elements. */
-    public boolean hasSequenceOperations() {
-        return deltas.values().stream().anyMatch(changes -> OwnPart.isSequence(changes.delta));
-    }
-
     /** Returns a log without the changes, and without the later pushes of their origins. */
     public List<byte[]> logBefore(List<byte[]> log) {
         CausalContext own = events.snapshot();
@@ -194,7 +189,7 @@ public final class Surroundings {
     public List<byte[]> readable(List<byte[]> found) {
         Map<Effect.Key, ObjectDelta<?, ?, ?>> around = counts(found);
         deltas.forEach((key, delta) -> {
-            ObjectDelta<?, ?, ?> predecessors = OwnPart.predecessors(delta);
+            ObjectDelta<?, ?, ?> predecessors = OwnPart.predecessors(delta, codec);
             if (!predecessors.isBottom()) {
                 around.merge(key, predecessors, ObjectDelta::join);
             }

@@ -142,10 +142,9 @@ final class Step {
 
     /* Discarded work stays until the server has its empty events, or a lost step would bring its content back. */
     private void record(Reissued<SyncReason> result, List<Work> ended) {
-        OwnChanges.Sources sources = log.sources(List.of());
         List<Shelf.Piece> pieces = new ArrayList<>();
         for (Piece<SyncReason> piece : result.setAside()) {
-            pieces.add(Shelf.Piece.aside(piece.entries(), piece.reason(), readable(piece, sources)));
+            pieces.add(Shelf.Piece.aside(piece.entries(), piece.reason(), readable(piece)));
         }
         Moves moves = new Moves(result.moved());
         for (Reduction<SyncReason> reduction : result.reductions()) {
@@ -153,11 +152,11 @@ final class Step {
             if (!piece.pushes().isEmpty()) {
                 Work.Links links = Originals.linksOf(reduction, result, moves);
                 pieces.add(new Shelf.Piece(
-                        piece.entries(), piece.reason(), readable(piece, sources), Work.Place.ORIGINAL, links));
+                        piece.entries(), piece.reason(), readable(piece), Work.Place.ORIGINAL, links));
             }
         }
         for (Piece<SyncReason> piece : result.heldBack()) {
-            OwnChanges read = OwnChanges.ofReissued(backlog.loaded.replica(), backlog.version, piece.pushes(), sources);
+            OwnChanges read = OwnChanges.ofReissued(backlog.loaded.replica(), backlog.version, piece.pushes());
             VersionVector end = backlog.version.join(Backlog.lastEventsOf(piece.events()));
             OwnChanges changes = new OwnChanges(read.from(), end, read.objects(), read.messages(), read.surroundings());
             pieces.add(new Shelf.Piece(piece.entries(), piece.reason(), changes, Work.Place.HELD_BACK, null));
@@ -171,8 +170,8 @@ final class Step {
         }
     }
 
-    private OwnChanges readable(Piece<SyncReason> piece, OwnChanges.Sources sources) {
-        return OwnChanges.ofReissued(backlog.loaded.replica(), before(piece.entries()), piece.pushes(), sources);
+    private OwnChanges readable(Piece<SyncReason> piece) {
+        return OwnChanges.ofReissued(backlog.loaded.replica(), before(piece.entries()), piece.pushes());
     }
 
     /* Returns the version without some events and the later ones of their identities. The dots in the edits of an own type stay as they were. */

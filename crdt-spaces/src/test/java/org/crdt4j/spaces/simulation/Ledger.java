@@ -142,6 +142,7 @@ final class Ledger {
     private Set<Change> excused(Rest rest, Map<Change, Outcome> outcomes) {
         Set<Change> held = withDependents(
                 change -> change.mayBeDiscarded
+                        || (!change.isSaved && !change.run.isAlive)
                         || (change.mayBeHeld && isWhollyReplaced(change))
                         || (change.buildsOnRefusedDefaults && rest.lacksDefaults)
                         || (rest.isServerOld && change.edits.stream().anyMatch(edit -> stillBlocks(edit, outcomes))),
