@@ -34,6 +34,7 @@ public final class Reissuing {
      * @param context the context of its delta
      * @param isDefault tells the identities of initial content
      * @param heldBack the events of the edits that are held back
+     * @param unseen the events of other users that the states of the edit lack, because it was made on other initial content
      * @param memory lasts from the first attempt to issue this edit to the last
      */
     @InternalApi
@@ -43,6 +44,7 @@ public final class Reissuing {
             NewNames names,
             Predicate<ReplicaId> isDefault,
             DotCover heldBack,
+            CausalContext unseen,
             Map<Object, Object> memory) {}
 
     private final Source source;
@@ -133,6 +135,11 @@ public final class Reissuing {
         return purpose != Purpose.SET_ASIDE && source.heldBack.covers(dot);
     }
 
+    /** Returns whether a dot is one of another user that the edit cannot have seen, although the states of the edit lack it. */
+    public boolean isUnseen(Dot dot) {
+        return source.unseen.covers(dot);
+    }
+
     /** Returns whether a place had only content that is held back, so that no other replica needs to hear of its removal. */
     public boolean hadOnlyHeldBack(Versions<? extends DotStore<?>> at) {
         return at.present().isEmpty() && has(at.before(), this::isHeldBack);
@@ -177,14 +184,16 @@ public final class Reissuing {
 
     /**
      * Removes what the edit replaces in a place that has one dot for each concurrent write. That includes the writes which an edit that is
-     * now left out had replaced before, since the user no longer saw them.
+     * now left out had replaced before, since the user no longer saw them. An edit of a default replaces all that the server has in its place.
      */
     public void supersede(DotStore<?> own, Versions<? extends DotStore<?>> at) {
         if (hasNew(own) || has(at.before(), source.context::covers)) {
             /* An edit that is held back must not replace the later writes that go ahead of it. */
             remove(once(
                     List.of(own, at.before()),
-                    () -> CausalContext.of(at.present()).minus(source.names.of(CausalContext.of(at.after())))));
+                    () -> CausalContext.of(at.present())
+                            .minus(source.names.of(CausalContext.of(at.after())))
+                            .minus(hasDefaults(at.before()) ? CausalContext.empty() : source.unseen)));
         }
     }
 

@@ -267,7 +267,7 @@ public interface WireFormat<T> {
             public DotSet read(WireInput in) {
                 Dot[] dots = new Dot[in.readSize()];
                 for (int index = 0; index < dots.length; index++) {
-                    dots[index] = readDotAfter(index == 0 ? null : dots[index - 1], in);
+                    dots[index] = readDotAfter(index == 0 || in.renamesDots() ? null : dots[index - 1], in);
                 }
                 return DotSet.of(dots);
             }

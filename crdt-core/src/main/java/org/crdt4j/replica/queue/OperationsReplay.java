@@ -6,10 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.NewNames;
 import org.crdt4j.causality.Reissuable;
@@ -21,9 +23,10 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Tagged;
+import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.op.OperationLog;
 import org.crdt4j.op.OperationLog.Logged;
+import org.crdt4j.op.OperationLog;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.op.SequenceOperations;
 import org.crdt4j.replica.message.Message;
@@ -80,9 +83,9 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         final Map<ReplicaId, Long> madeCounts = new HashMap<>();
         final Map<ReplicaId, Long> counts = new HashMap<>();
 
-        /* what the operations so far have followed, and the operations that are issued */
+        /* what the operations so far have followed, and the numbers of the issued operations of each author by their times */
         VersionVector past = VersionVector.empty();
-        VersionVector issued = VersionVector.empty();
+        final Map<ReplicaId, NavigableMap<HybridTimestamp, Long>> issued = new HashMap<>();
 
         /* the dots of the edits that are left out, and these edits by the first dot of each range */
         final MutableCausalContext absent = new MutableCausalContext();
@@ -106,6 +109,22 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         void count(ReplicaId author, long last) {
             madeCounts.put(author, last);
             counts.put(author, last);
+        }
+
+        void keep(List<Logged<O>> operations) {
+            for (Logged<O> logged : operations) {
+                Dot dot = logged.operation().dot();
+                issued.computeIfAbsent(dot.replica(), any -> new TreeMap<>())
+                        .put(logged.operation().time(), dot.counter());
+            }
+        }
+
+        /* Receivers take operations in the order of their times. So none may follow a later one, which another program may have made. */
+        VersionVector issuedBefore(HybridTimestamp time) {
+            Map<ReplicaId, Long> last = new HashMap<>();
+            issued.forEach((author, byTime) ->
+                    Optional.ofNullable(byTime.lowerEntry(time)).ifPresent(entry -> last.put(author, entry.getValue())));
+            return VersionVector.copyOf(last);
         }
     }
 
@@ -190,7 +209,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                     return attempt.issue();
                 }
             } catch (CorruptDataException notRenamed) {
-                // The operation has dots in an order, or in a form, that a renaming does not keep.
+                // The operation has dots in a form that a renaming does not keep.
             }
             return Issued.asMade(
                     part,
@@ -215,8 +234,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                 generation.counts.merge(author, last, Math::max);
                 generation.names.put(new Dot(author, first), new Dot(author, first), last - first + 1);
             });
-            log.contents()
-                    .forEachInterval((author, first, last) -> generation.issued = generation.issued.with(author, last));
+            generation.keep(log.operations());
         }
 
         @Override
@@ -239,6 +257,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         private final ReplicaId writer;
         private long operations;
         private long elements;
+        private HybridTimestamp time;
 
         Attempt(OperationsEdit edit, Lane lane) {
             this.edit = edit;
@@ -247,6 +266,8 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
             writer = SequenceOperation.author(lane.author);
             operations = generation.counts.getOrDefault(lane.author, 0L);
             elements = generation.counts.getOrDefault(writer, 0L);
+            NavigableMap<HybridTimestamp, Long> earlier = generation.issued.get(lane.author);
+            time = earlier == null ? HybridTimestamp.ZERO : earlier.lastKey();
         }
 
         Issued issue() {
@@ -264,8 +285,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
             return new Issued(part, needed, true, false, () -> {
                 generation.counts.put(lane.author, operations);
                 generation.counts.put(writer, elements);
-                generation.issued =
-                        operations == 0 ? generation.issued : generation.issued.with(lane.author, operations);
+                generation.keep(copies);
             });
         }
 
@@ -280,10 +300,11 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                 generation.names.put(first, new Dot(writer, elements + 1), count);
                 elements += count;
             }
+            time = old.operation().time().max(time.next());
             Map<ReplicaId, Long> follows = new HashMap<>();
             /* Work that is set aside is only read, and its reader skips all that it follows. */
             VersionVector past = edit.pasts.get(index);
-            (lane.purpose == Purpose.SET_ASIDE ? past : past.meet(generation.atServer).join(generation.issued))
+            (lane.purpose == Purpose.SET_ASIDE ? past : past.meet(generation.atServer).join(generation.issuedBefore(time)))
                     .forEach(follows::put);
             follows.remove(lane.author);
             return new Logged<>(
@@ -292,7 +313,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                             operation,
                             dot,
                             VersionVector.copyOf(follows),
-                            old.operation().time()));
+                            time));
         }
 
         @SuppressWarnings("unchecked") // an operation is renamed to one of its own type
@@ -311,8 +332,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
             Logged<O> alone =
                     new Logged<>(ANY, new Tagged<>(tagged.operation(), ANY, VersionVector.empty(), tagged.time()));
             UnaryOperator<Dot> single = this::renamed;
-            EventWatch<OperationLog<O, S>> renaming =
-                    new EventWatch<>(type.format(), (origin, event) -> {}, this::checkKeepsItsNumbers, single);
+            WireFormat<OperationLog<O, S>> renaming = EventWatch.renaming(type.format(), this::checkKeepsItsNumbers, single);
             return codec.decode(renaming, codec.plain().encode(type.format(), edit.log.with(List.of(alone))))
                     .operations()
                     .get(0)

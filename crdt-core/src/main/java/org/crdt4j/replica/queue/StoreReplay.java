@@ -31,6 +31,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
     private final Supplier<ObjectEntry<T, D, C>> empty;
     private final NewNames names;
     private final MutableCausalContext heldBack = new MutableCausalContext();
+    private final CausalContext unseen;
     private final List<StoreEdit> edits = new ArrayList<>();
 
     /* the object with all edits as they were made, and with those that are issued so far */
@@ -53,6 +54,17 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         this.codec = codec;
         names = new NewNames(hasOtherDefaults);
         differs = hasOtherDefaults;
+        unseen = hasOtherDefaults ? withoutDefaults(present.clock().snapshot()) : CausalContext.empty();
+    }
+
+    private static CausalContext withoutDefaults(CausalContext events) {
+        MutableCausalContext others = new MutableCausalContext();
+        events.forEachInterval((origin, low, high) -> {
+            if (!InitialIds.isInitial(origin)) {
+                others.addInterval(origin, low, high);
+            }
+        });
+        return others.snapshot();
     }
 
     /** Returns the replay on an object as the server has it. It changes only copies of that. */
@@ -121,7 +133,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         private Issued reissue(Lane lane, Object later) {
             long first = lane.last();
             Reissuing edit = new Reissuing(
-                    new Reissuing.Source(events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, memory),
+                    new Reissuing.Source(events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, unseen, memory),
                     lane.purpose,
                     lane.author,
                     lane.keepsNumbers ? null : lane::next);

@@ -36,6 +36,21 @@ public record EventWatch<D>(
         return origins;
     }
 
+    /** Returns a format that reads each single dot under a new name, which may change their order. */
+    public static <D> WireFormat<D> renaming(WireFormat<D> format, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots) {
+        return new WireFormat<>() {
+            @Override
+            public void write(D value, WireOutput out) {
+                format.write(value, out);
+            }
+
+            @Override
+            public D read(WireInput in) {
+                return format.read(new Watching(in, (origin, event) -> {}, origins, dots, true));
+            }
+        };
+    }
+
     @Override
     public void write(D value, WireOutput out) {
         format.write(value, out);
@@ -43,10 +58,10 @@ public record EventWatch<D>(
 
     @Override
     public D read(WireInput in) {
-        return format.read(new Watching(in, removals, origins, dots));
+        return format.read(new Watching(in, removals, origins, dots, false));
     }
 
-    private record Watching(WireInput in, DotConsumer removals, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots)
+    private record Watching(WireInput in, DotConsumer removals, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots, boolean renamesDots)
             implements WireInput {
 
         @Override

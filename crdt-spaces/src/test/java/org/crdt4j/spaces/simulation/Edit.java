@@ -60,6 +60,9 @@ final class Edit {
     /** Whether the user has discarded it while no server could take it. */
     boolean isGivenUp;
 
+    /** Whether a change has moved its item. */
+    boolean isMoved;
+
     Change change;
 
     Edit(int number, String author, Place<?> place, Sort sort, int choice) {

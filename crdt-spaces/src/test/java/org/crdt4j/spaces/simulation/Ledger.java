@@ -38,6 +38,10 @@ final class Ledger {
     final List<Change> changes = new ArrayList<>();
 
     private final Set<String> written = new HashSet<>();
+
+    /* The changes that a snapshot has merged before a sign-in. The first upload is then one state, with all later changes in it. */
+    private final Map<String, List<Change>> inSnapshot = new HashMap<>();
+
     private int numbers = Edit.DEFAULT;
 
     int nextNumber() {
@@ -62,6 +66,9 @@ final class Ledger {
 
     /** Notes what a change that has just been made takes over from those on which it depends. */
     void made(Change change) {
+        if (of(change.author).noneMatch(Change::isConfirmed)) {
+            change.needs.addAll(inSnapshot.getOrDefault(change.author, List.of()));
+        }
         change.needs.removeIf(other -> other == change);
         change.replaces.removeIf(other -> other == change || !other.author.equals(change.author));
         if (change.edits.isEmpty()) { // a change that only removes has no meaning without what it removes
@@ -75,9 +82,12 @@ final class Ledger {
         change.mayBeDiscarded = change.needs.stream().anyMatch(other -> other.mayBeDiscarded);
     }
 
-    /** A store without a server keeps no transactions apart, so all that a user has done until the sign-in may share one outcome. */
+    /** A snapshot of a store without a server keeps no transactions apart, so all that a user has done until the sign-in may share one outcome. */
     void signedIn(String user) {
         List<Change> early = of(user).toList();
+        if (early.stream().flatMap(change -> change.edits.stream()).anyMatch(edit -> edit.sort == Edit.Sort.TOO_LARGE)) {
+            inSnapshot.put(user, early); // no other value makes the log long enough
+        }
         boolean mayBeHeld = early.stream().anyMatch(change -> change.mayBeHeld);
         for (Change change : early) {
             change.mayBeHeld = mayBeHeld;
@@ -87,6 +97,10 @@ final class Ledger {
 
     /** Checks the outcome of every change, and returns how many are stored. */
     long check(Rest rest) {
+        /* A move repeats the value of its item, so the work of a move that is held back shows that value. */
+        edits().filter(edit -> edit.isMoved && rest.stored.contains(edit.number))
+                .filter(edit -> edit.place.changes.stream().anyMatch(change -> change.mayBeHeld))
+                .forEach(edit -> rest.aside.remove((Integer) edit.number));
         Map<Change, Outcome> outcomes = new HashMap<>();
         changes.forEach(change -> outcomes.put(change, evidence(change, rest)));
         Set<Change> excused = excused(rest, outcomes);

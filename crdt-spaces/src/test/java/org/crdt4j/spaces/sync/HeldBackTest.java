@@ -26,8 +26,8 @@ import java.util.function.UnaryOperator;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.faults.Cable;
-import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpLastWriterWinsMap;
@@ -39,6 +39,7 @@ import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.sync.SyncStatus.State;
@@ -727,6 +728,93 @@ final class HeldBackTest {
         assertEquals(List.of(), setAside());
         assertEquals(
                 List.of(), upgrade(newer(endpoint -> endpoint)).list("photos").elements());
+    }
+
+    private void holdBackAPhotoWithATag() {
+        restart(
+                older(this::withRule),
+                () -> space.update(tx -> {
+                    tx.list("photos").add(LARGE);
+                    tx.set("tags").add("beach");
+                    tx.counter("taken").increment();
+                }));
+        sendTheRest();
+    }
+
+    private List<Object> contentOfTheWorkWithThePhoto() {
+        ReplicaObjects work = space.sync().setAside().stream()
+                .filter(each -> each.objects().contains("taken"))
+                .findFirst()
+                .orElseThrow()
+                .read();
+        return List.of(
+                work.list("photos").elements(),
+                work.set("tags").snapshot(),
+                work.counter("taken").value());
+    }
+
+    @Test
+    void aRefusedRemovalTakesNothingFromAHeldBackTransaction() {
+        for (String removed : List.of("photos", "tags")) {
+            holdBackAPhotoWithATag();
+            offline(() -> space.update(tx -> {
+                if (removed.equals("tags")) {
+                    tx.set("tags").clear();
+                } else {
+                    tx.list("photos").clear();
+                }
+                tx.register("price").assign(1);
+            }));
+            until(() -> space.sync().status().state() == State.STORED);
+
+            assertEquals(2, setAside().size());
+            assertEquals(List.of(List.of(LARGE), Set.of("beach"), 1L), contentOfTheWorkWithThePhoto());
+            assertEquals(0, office().counter("taken").value());
+            assertEquals(0, space.counter("taken").value());
+            space.sync().setAside().forEach(SetAsideWork::discard);
+        }
+    }
+
+    @Test
+    void aRemovalThatIsStoredLeavesNothingOfTheValueOnTheDevice() {
+        holdBackAPhotoWithATag();
+        done(space.sync().confirm(() -> space.list("photos").clear()));
+        done(space.sync().synced());
+
+        assertEquals(Set.of("beach"), office().set("tags").snapshot());
+        until(() -> file.marks(Secrets.SPACE, Secrets.SET_ASIDE, "", 10).isEmpty());
+    }
+
+    @Test
+    void aTransactionWaitsWithTheValueThatReplacesItsOwn() {
+        offline(() -> space.update(tx -> {
+            tx.register("cover").assign(LARGE);
+            tx.counter("taken").increment();
+        }));
+        sendTheRest();
+        offline(() -> space.register("cover").assign(LARGE + "!"));
+        sendTheRest();
+        assertEquals(List.of(Set.of("cover", "taken")), setAside());
+        assertEquals(0, office().counter("taken").value());
+
+        done(space.sync().confirm(() -> space.register("cover").assign("small")));
+        done(space.sync().synced());
+        assertEquals(1, office().counter("taken").value());
+        assertEquals(List.of(), setAside());
+    }
+
+    @Test
+    void aValueThatHasWaitedForInitialContentCanBeRemovedIfItsClassIsUnknown() {
+        restart(older(this::withRule), () -> {
+            space.initialize(tx -> tx.set("price").add(1));
+            space.set("price").add(GOLD);
+            space.set("price").add(2);
+            space.set("price").remove(GOLD);
+        });
+        failureOf(space.sync().synced());
+        isPriceProtected = false;
+
+        assertEquals(Set.of(1, 2), upgrade(server).set("price").snapshot());
     }
 
     @Test

@@ -24,9 +24,11 @@ import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.faults.Cable;
-import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.faults.Devices;
+import org.crdt4j.op.OpCausalLog;
+import org.crdt4j.op.OpText;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
@@ -183,6 +185,37 @@ final class OutcomesTest {
         assertEquals(Map.of("units", "metres"), office().map("options").snapshot());
         assertEquals(Map.of("units", "metres"), ann.synced(SPACE).map("options").snapshot());
         assertEquals(Map.of("plan", "premium"), work(space).map("options").snapshot());
+    }
+
+    @Test
+    void resetOfOtherInitialContent_keepsWhatOthersHaveCounted() {
+        serve(refusing(after -> false));
+        stored(office(), () -> office().initialize(all -> all.counter("stock").increment(10)));
+        stored(office(), () -> office().counter("stock").increment(3));
+        Space space = startOffline();
+        space.initialize(all -> all.counter("stock").increment(20));
+        space.counter("stock").reset();
+        ann.goOnline();
+
+        assertEquals(3, ann.synced(SPACE).counter("stock").value());
+    }
+
+    @Test
+    void refusedOperationsAfterUnsentOnes_areReadable() {
+        serve((user, upload) -> upload.names().contains("price") ? Verdict.refuse("no") : Verdict.accept());
+        Space space = startOffline();
+        space.operations("text", OpText.type()).update(text -> text.insert(0, "kept"));
+        space.operations("log", OpCausalLog.type()).update(log -> log.append("kept"));
+        space.update(tx -> {
+            tx.operations("text", OpText.type()).update(text -> text.insert(4, "refused"));
+            tx.operations("log", OpCausalLog.type()).update(log -> log.append("refused"));
+            tx.register("price").assign(1);
+        });
+        ann.goOnline();
+        settle(space);
+
+        assertEquals("refused", work(space).operations("text", OpText.type()).read(OpText::value));
+        assertEquals(List.of("refused"), work(space).operations("log", OpCausalLog.type()).read(OpCausalLog::value));
     }
 
     @Test
