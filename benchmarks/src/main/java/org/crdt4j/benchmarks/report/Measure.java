@@ -241,6 +241,10 @@ public enum Measure {
             "clients-rule",
             Target.timesFloor(1.5)),
     CLIENTS_NO_RULE(CLIENTS, "rule", "an upload to N entries without a rule, beside one to 100", "clients-no-rule"),
+    CLIENTS_ONE_REFUSAL(
+            CLIENTS, "refusals", "N offline edits with one refusal in 10 MB, beside 10 kB", "clients-one-refusal"),
+    CLIENTS_MANY_REFUSALS(
+            CLIENTS, "refusals", "N offline edits with every tenth refused, beside none", "clients-many-refusals"),
     CLIENTS_CROWD_MEDIAN(CLIENTS, "crowd", "client to client among N, median", "clients-crowd-median"),
     CLIENTS_CROWD_P99(CLIENTS, "crowd", "client to client among N, p99", "clients-crowd-p99", Target.absolute(100e6)),
 

@@ -32,7 +32,7 @@ public final class ClientsProbe {
 
     private ClientsProbe() {}
 
-    /** Runs the program. Arguments: the file to write, then some of {@code paper}, {@code reconnect}, {@code relay}, {@code rule}, {@code crowd}. */
+    /** Runs the program. Arguments: the file to write, then some of {@code paper}, {@code reconnect}, {@code relay}, {@code rule}, {@code refusals}, {@code crowd}. */
     public static void main(String[] arguments) throws Exception {
         List<String> workloads = List.of(arguments).subList(1, arguments.length);
         try (Postgres database = Postgres.ofEnvironment()) {
@@ -56,6 +56,11 @@ public final class ClientsProbe {
                 }
                 case "relay" -> entries.addAll(new Delays(database, sizes.turns).clientToClient());
                 case "rule" -> entries.addAll(RuleProbe.measure(sizes.entries, sizes.turns));
+                case "refusals" -> {
+                    Turns turns = new Turns(1, Math.min(3, sizes.turns.rounds()), Duration.ZERO);
+                    entries.addAll(RefusalsProbe.measure(Math.max(1, sizes.entries / 1_000), sizes.entries / 10, turns));
+                    entries.addAll(RefusalsProbe.measure(sizes.entries / 10, sizes.entries / 10, turns));
+                }
                 case "crowd" -> entries.addAll(Crowd.measure(database, sizes.clients, sizes.period));
                 default -> throw new IllegalArgumentException("no workload " + workload);
             }
