@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.processes.cluster.Cluster;
+import org.crdt4j.processes.cluster.Member;
 import org.crdt4j.processes.cluster.NodeProcess;
 import org.crdt4j.processes.faults.Choices;
 import org.crdt4j.processes.faults.Fault;
@@ -23,6 +24,7 @@ import org.crdt4j.processes.messages.Report;
 import org.crdt4j.processes.messages.Setup;
 import org.crdt4j.processes.messages.Waits;
 import org.crdt4j.processes.model.SpaceName;
+import org.crdt4j.processes.verdict.Period;
 import org.crdt4j.processes.verdict.Violation;
 
 /** One run on a new database: it starts the processes, injects each fault once in a random order, lets all come to rest, and judges. */
@@ -93,8 +95,26 @@ final class Round {
                 fresh.callUntilDone(Command.CHECK_HISTORY, space);
             }
         }
+        checkOrders(cluster, fresh);
         cluster.members().forEach(member -> member.process().call(Command.STATS));
         return stored;
+    }
+
+    /* Each process also reports refused content when it reads the orders. */
+    private static void checkOrders(Cluster cluster, NodeProcess fresh) {
+        List<String> entries = List.of(fresh.callUntilDone(Command.READ_ORDERS).split(",", -1));
+        if (Set.copyOf(entries).size() < entries.size()) {
+            cluster.ledger()
+                    .violated(
+                            Promise.ONE_OUTCOME,
+                            "an order is stored twice: " + entries,
+                            Period.since(System.nanoTime()));
+        }
+        for (Member member : cluster.members()) {
+            Waits.until(
+                    member.name() + " has the same orders as the database",
+                    () -> member.process().call(Command.READ_ORDERS).equals(fresh.call(Command.READ_ORDERS)));
+        }
     }
 
     private String describe(Path folder, String what, List<Violation> violations) {

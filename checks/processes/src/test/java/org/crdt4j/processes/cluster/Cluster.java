@@ -20,7 +20,8 @@ public final class Cluster implements AutoCloseable {
     private final Database database;
     private final List<Server> servers = new CopyOnWriteArrayList<>();
     private final List<Device> devices = new CopyOnWriteArrayList<>();
-    private final Thread atExit = new Thread(() -> members().forEach(Member::close));
+    private final List<Device> visitors = new CopyOnWriteArrayList<>();
+    private final Thread atExit = new Thread(() -> all().forEach(Member::close));
 
     /** Starts the database. */
     public Cluster(Setup setup) throws IOException {
@@ -72,6 +73,18 @@ public final class Cluster implements AutoCloseable {
         device.launchRelease(release);
         devices.add(device);
         return device;
+    }
+
+    /** Returns the device of a new user, which is not started. It is no member, so only the fault that has asked for it uses it. */
+    public Device addVisitor() throws IOException {
+        String name = "cy" + (visitors.size() + 1);
+        Device device = new Device(this, name, name);
+        visitors.add(device);
+        return device;
+    }
+
+    private List<Member> all() {
+        return Stream.concat(members().stream(), visitors.stream()).toList();
     }
 
     /** Sends the new connections of all devices to one server, as a load balancer does when the others are about to end. */
@@ -132,7 +145,7 @@ public final class Cluster implements AutoCloseable {
         Runtime.getRuntime().removeShutdownHook(atExit);
         try (log;
                 database) {
-            members().forEach(Member::close);
+            all().forEach(Member::close);
         }
     }
 }

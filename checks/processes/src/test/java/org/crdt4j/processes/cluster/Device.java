@@ -10,12 +10,15 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Optional;
 import org.crdt4j.processes.messages.Command;
 import org.crdt4j.processes.verdict.Period;
+import org.crdt4j.released.ReleasedVersion;
 
 /** A device of a user, with the file of its client. */
 public final class Device extends Member {
     private final String user;
+    private boolean isSignedIn = true;
 
     Device(Cluster cluster, String name, String user) throws IOException {
         super(cluster, name);
@@ -24,6 +27,17 @@ public final class Device extends Member {
 
     public String user() {
         return user;
+    }
+
+    /** Starts a process without traffic: of a release or else of today, and with or without a server. The previous one must have ended. */
+    public void startIdle(Optional<ReleasedVersion> release, boolean hasServer) throws IOException {
+        isSignedIn = hasServer;
+        if (release.isPresent()) {
+            launchRelease(release.get());
+        } else {
+            launch();
+        }
+        process().awaitReady();
     }
 
     /** Sends new connections to a server. */
@@ -63,6 +77,7 @@ public final class Device extends Member {
 
     @Override
     List<String> arguments(String processName) {
-        return List.of("client", processName, user, "ws://" + link().address() + "/spaces", file().toString());
+        String endpoint = isSignedIn ? "ws://" + link().address() + "/spaces" : "";
+        return List.of("client", processName, user, endpoint, file().toString());
     }
 }

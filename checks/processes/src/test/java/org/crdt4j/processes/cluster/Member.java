@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.processes.messages.Command;
+import org.crdt4j.processes.messages.Setup;
 import org.crdt4j.processes.node.Main;
 import org.crdt4j.processes.verdict.Author;
 import org.crdt4j.released.ReleasedVersion;
@@ -42,7 +43,7 @@ public abstract class Member implements AutoCloseable {
 
     /** Starts a process without waiting for it. The previous one must have ended. */
     final void launch() throws IOException {
-        launch(System.getProperty("java.class.path"));
+        launch(System.getProperty("java.class.path"), cluster.setup());
     }
 
     /** Starts a process with the classes of a release in place of today's, and without traffic. */
@@ -54,13 +55,16 @@ public abstract class Member implements AutoCloseable {
                     .toString());
         }
         classPath.add(System.getProperty("java.class.path"));
-        launch(String.join(File.pathSeparator, classPath));
+        launch(
+                String.join(File.pathSeparator, classPath),
+                release.isAtLeast(ReleasedVersion.V0_4_0)
+                        ? cluster.setup()
+                        : cluster.setup().withoutForgetting());
     }
 
-    private void launch(String classPath) throws IOException {
+    private void launch(String classPath, Setup setup) throws IOException {
         Author author = new Author(name + "." + ++starts, name, this instanceof Server);
-        process = new NodeProcess(
-                author, classPath, arguments(author.name()), cluster.setup(), cluster.ledger(), cluster.log());
+        process = new NodeProcess(author, classPath, arguments(author.name()), setup, cluster.ledger(), cluster.log());
     }
 
     /** Starts a process with random traffic, and waits for it. The previous one must have ended. */

@@ -45,6 +45,8 @@ public record Fault(String name, Injection injection) {
                 new Fault("revoked-work", ClientFaults::revokeUnsentWork),
                 new Fault("other-user", ClientFaults::changeUser),
                 new Fault("old-client", ClientFaults::runOldClient),
+                new Fault("orders", Visit::ofToday),
+                new Fault("old-orders", Visit::ofRelease),
                 new Fault("copy-file", DataFaults::copyFile)));
         for (Callback callback : Callback.values()) {
             faults.add(new Fault(

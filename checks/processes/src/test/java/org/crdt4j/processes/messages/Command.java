@@ -48,6 +48,20 @@ public enum Command {
     /** Closes everything as an application does. */
     CLOSE,
 
+    /** Variant: gives the orders their initial content. */
+    INITIALIZE_ORDERS,
+    /** Id, sort, parts: makes one transaction in the orders, and waits until the store of the process has it. */
+    ORDER,
+    /** Answers what the orders contain; a server catches up first. */
+    READ_ORDERS,
+    /** For a client: answers what the work contains that is set aside from the orders. */
+    READ_WORK,
+    /** For a client; id: answers "stored", "waiting", or the kind of the reason why {@code confirm} of an order has failed. */
+    ANSWER_TO_ORDER,
+    /** For a client: discards the orders that are held back. */
+    DISCARD_HELD_ORDERS,
+    /** For a client; space: answers its state. */
+    STATE,
     /** For a client: tries to connect now. */
     RECONNECT,
 

@@ -18,6 +18,12 @@ public enum Promise {
     /** What was confirmed before a deletion is gone after it. */
     DELETION_LASTS,
 
+    /** Each transaction of a device is whole and there once, either at the servers or in readable work, and {@code confirm} says which. */
+    ONE_OUTCOME,
+    /** A change is set aside only if it is refused or too large, or has no meaning without such a change. */
+    ONLY_REFUSED_IS_SET_ASIDE,
+    /** Rules see only the objects that users write, and what they refuse reaches no other process. */
+    RULES,
     /** No user reads or writes more than the access rule allows. */
     ACCESS,
 

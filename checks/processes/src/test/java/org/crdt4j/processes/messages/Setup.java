@@ -11,6 +11,9 @@ import java.util.stream.Stream;
  * The settings that all processes of a round share.
  *
  * @param folder for the files of clients, the access rules and the logs
+ * @param hasRules whether the servers have upload rules
+ * @param expires whether some objects have a time to live
+ * @param forgets whether the spaces have {@code forgetAfter}
  */
 public record Setup(
         long seed,
@@ -19,7 +22,10 @@ public record Setup(
         Duration unloadAfter,
         boolean keepsHistory,
         boolean usesPgBouncer,
-        boolean reclaimsRights) {
+        boolean reclaimsRights,
+        boolean hasRules,
+        boolean expires,
+        boolean forgets) {
 
     /** Small enough that a test can exceed it, and large enough for all changes to one busy space, whose transactions so stay whole. */
     public static final int MAX_MESSAGE_BYTES = 512 << 10;
@@ -32,11 +38,39 @@ public record Setup(
                 Duration.ofMillis(random.nextBoolean() ? 100 : 1_000),
                 seed % 2 == 1,
                 seed % 4 < 2,
-                seed % 3 == 0);
+                seed % 3 == 0,
+                seed % 5 != 0,
+                seed % 3 != 2,
+                seed % 7 < 4);
+    }
+
+    /** Returns these settings for a release that lacks {@code forgetAfter}. */
+    public Setup withoutForgetting() {
+        return new Setup(
+                seed,
+                folder,
+                lease,
+                unloadAfter,
+                keepsHistory,
+                usesPgBouncer,
+                reclaimsRights,
+                hasRules,
+                expires,
+                false);
     }
 
     public List<String> toArguments() {
-        return Stream.<Object>of(seed, folder, lease, unloadAfter, keepsHistory, usesPgBouncer, reclaimsRights)
+        return Stream.<Object>of(
+                        seed,
+                        folder,
+                        lease,
+                        unloadAfter,
+                        keepsHistory,
+                        usesPgBouncer,
+                        reclaimsRights,
+                        hasRules,
+                        expires,
+                        forgets)
                 .map(String::valueOf)
                 .toList();
     }
@@ -49,6 +83,9 @@ public record Setup(
                 Duration.parse(arguments.get(3)),
                 Boolean.parseBoolean(arguments.get(4)),
                 Boolean.parseBoolean(arguments.get(5)),
-                Boolean.parseBoolean(arguments.get(6)));
+                Boolean.parseBoolean(arguments.get(6)),
+                Boolean.parseBoolean(arguments.get(7)),
+                Boolean.parseBoolean(arguments.get(8)),
+                Boolean.parseBoolean(arguments.get(9)));
     }
 }

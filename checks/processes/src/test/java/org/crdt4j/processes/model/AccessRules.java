@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.crdt4j.spaces.sync.Access;
 
-/** Says what each user may do. The access to {@link SpaceName#GUARDED} is in files, which all servers read for each question. */
+/** Says what each user may do. The access to {@link SpaceName#GUARDED} and {@link SpaceName#ORDERS} is in files, which all servers read for each question. */
 public record AccessRules(Path folder) {
 
     public Access of(String user, SpaceName space) {
         return switch (space) {
             case SECRET -> Access.NONE;
             case READ_ONLY -> Access.READ;
-            case GUARDED -> guarded(user);
+            case GUARDED, ORDERS -> guarded(user);
             default -> Access.WRITE;
         };
     }
@@ -28,7 +28,7 @@ public record AccessRules(Path folder) {
         }
     }
 
-    /** Sets the access of a user to the guarded space. It holds at all servers when this returns. */
+    /** Sets the access of a user to the guarded spaces. It holds at all servers when this returns. */
     public void setGuarded(String user, Access access) throws IOException {
         Path draft = Files.writeString(folder.resolve("access.draft"), access.name());
         Files.move(draft, file(user), StandardCopyOption.ATOMIC_MOVE);

@@ -30,6 +30,8 @@ public enum SpaceName {
     /** Clients write values to it that the server refuses, and remove them again. */
     REFUSING,
 
+    /** Upload rules, initial content, expiry and held-back values meet in it; see {@link Orders}. The access of each user changes. */
+    ORDERS,
     /** Only imports are written to it, so no later change helps a process that has missed one. */
     IMPORTED;
 
@@ -46,7 +48,7 @@ public enum SpaceName {
 
     /** Returns whether a client may have to drop its unsent changes. */
     public boolean mayLeaveDevices() {
-        return this == GUARDED || this == DELETED;
+        return this == GUARDED || this == ORDERS || this == DELETED;
     }
 
     public Space in(Spaces spaces) {

@@ -20,20 +20,27 @@ import org.crdt4j.processes.model.Content;
 import org.crdt4j.processes.model.SpaceName;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.sync.SyncStatus;
 
 /** A process that keeps spaces in a file of SQLite, and synchronises them with a server. */
 final class ClientNode extends Node {
     private final Spaces spaces;
+    private final boolean hasServer;
     private volatile String token;
 
+    /** Opens the file, and without a server if the address of the endpoint is empty. */
     ClientNode(String name, String user, URI endpoint, Path file, Setup setup) {
         super(name, setup);
         token = user;
-        spaces = builder(user)
-                .store(JdbcStore.file(file))
-                .server(endpoint, () -> token)
-                .open();
+        hasServer = endpoint.isAbsolute();
+        SpacesBuilder builder = builder(user).store(JdbcStore.file(file));
+        spaces = (hasServer ? builder.server(endpoint, () -> token) : builder).open();
+    }
+
+    @Override
+    boolean hasServer() {
+        return hasServer;
     }
 
     @Override
@@ -92,6 +99,9 @@ final class ClientNode extends Node {
                         .reason()
                         .map(reason -> reason.kind().name())
                         .orElse("none");
+            }
+            case STATE -> {
+                return spaces.space(arguments.get(0)).sync().status().state();
             }
             case COUNT_SET_ASIDE -> {
                 return spaces.space(arguments.get(0)).sync().setAside().size();

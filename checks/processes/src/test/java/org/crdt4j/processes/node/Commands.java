@@ -24,6 +24,7 @@ final class Commands {
     private final Writes writes;
     private final Listeners listeners;
     private final Traffic traffic;
+    private final OrderCommands orders;
 
     /* The lock must not be reentrant, because the pool uses the thread that has closed the spaces for later commands. */
     private final ReadWriteLock open = new StampedLock().asReadWriteLock();
@@ -33,6 +34,7 @@ final class Commands {
         writes = new Writes(node);
         listeners = new Listeners(node);
         traffic = new Traffic(node, writes, listeners);
+        orders = new OrderCommands(node);
     }
 
     /** Closing waits for the commands that are under way, and later ones wait until the process is killed. */
@@ -66,6 +68,8 @@ final class Commands {
             case HAS_IMPORT -> Imports.isWhole(node.spaces(), arguments.get(0));
             case LIST_CHANGES ->
                 String.join(",", Content.JOURNAL.ids(space(arguments).in(node.spaces())));
+            case INITIALIZE_ORDERS, ORDER, READ_ORDERS, READ_WORK, ANSWER_TO_ORDER, DISCARD_HELD_ORDERS ->
+                orders.run(command, arguments);
             case DESCRIBE -> describe();
             case SET_CLOCK -> done(() -> node.setClockOffset(Long.parseLong(arguments.get(0))));
             case STATS -> node.spaces().stats();

@@ -11,6 +11,7 @@ import org.crdt4j.processes.messages.Command;
 import org.crdt4j.processes.messages.Report;
 import org.crdt4j.processes.messages.Setup;
 import org.crdt4j.processes.model.Content;
+import org.crdt4j.processes.model.Orders;
 import org.crdt4j.processes.model.SpaceName;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
@@ -37,6 +38,11 @@ abstract class Node {
 
     abstract boolean isServer();
 
+    /** Returns whether it is a client whose user has signed in. */
+    boolean hasServer() {
+        return false;
+    }
+
     /** Returns the port of the endpoint, or 0. */
     abstract int port();
 
@@ -58,11 +64,15 @@ abstract class Node {
     abstract void close();
 
     final SpacesBuilder builder(String author) {
-        return Spaces.builder(author)
+        SpacesBuilder builder = Spaces.builder(author)
                 .lease(setup.lease())
                 .unloadAfter(setup.unloadAfter())
                 .replicas(replica -> replica.time(this::now))
                 .onLost(lost -> reportLost(lost.space(), lost.reason(), lost.copy()));
+        if (setup.expires()) {
+            builder.timeToLive(Orders.BRIEF, Duration.ofSeconds(1));
+        }
+        return setup.forgets() ? builder.forgetAfter(Duration.ofDays(30)) : builder;
     }
 
     static void reportLost(String space, Object reason, ReplicaObjects copy) {

@@ -63,15 +63,18 @@ final class ServerNode extends Node {
 
     /** The token of a user is the name of that user. */
     private SpaceEndpoint openEndpoint() {
-        return SpaceEndpoint.<String>builder(
+        SpaceEndpoint.Builder<String> builder = SpaceEndpoint.<String>builder(
                         spaces,
                         (token, handshake) -> Optional.of(guests.authenticate(token)),
                         (user, space) -> Guests.isGuest(user)
                                 ? guests.access(user, space)
                                 : rules.of(user, SpaceName.valueOf(space)))
                 .maxMessageBytes(Setup.MAX_MESSAGE_BYTES)
-                .clock(this::now)
-                .build();
+                .clock(this::now);
+        if (setup.hasRules()) {
+            OrderCommands.addRules(builder);
+        }
+        return builder.build();
     }
 
     @Override
