@@ -55,7 +55,9 @@ final class CountReissue {
         for (Entry entry : at.present().entries()) {
             Entry later = at.after().entryOf(entry.origin());
             boolean isAsBefore = entry.equals(at.before().entryOf(entry.origin()));
-            if (entry.isZero() || edit.isUnseen(new Dot(entry.origin(), entry.event())) || (isAsBefore && !isReset(entry, own, edit))) {
+            if (entry.isZero()
+                    || edit.isUnseen(new Dot(entry.origin(), entry.event()))
+                    || (isAsBefore && !isReset(entry, own, edit))) {
                 continue;
             }
             if (later == null || !counts(entry, at.after())) {

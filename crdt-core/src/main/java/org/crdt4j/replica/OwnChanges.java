@@ -9,8 +9,8 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.upload.DotlessChanges;
 import org.crdt4j.replica.upload.Surroundings;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,8 @@ public record OwnChanges(
     }
 
     /* The sources are null for a new identity, which has no earlier totals. */
-    private static OwnChanges of(Replica replica, VersionVector from, List<byte[]> messages, @Nullable Sources sources) {
+    private static OwnChanges of(
+            Replica replica, VersionVector from, List<byte[]> messages, @Nullable Sources sources) {
         List<byte[]> found = new ArrayList<>();
         try {
             Surroundings surroundings = surroundings(replica, messages);

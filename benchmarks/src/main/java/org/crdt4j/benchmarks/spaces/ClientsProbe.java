@@ -58,7 +58,8 @@ public final class ClientsProbe {
                 case "rule" -> entries.addAll(RuleProbe.measure(sizes.entries, sizes.turns));
                 case "refusals" -> {
                     Turns turns = new Turns(1, Math.min(3, sizes.turns.rounds()), Duration.ZERO);
-                    entries.addAll(RefusalsProbe.measure(Math.max(1, sizes.entries / 1_000), sizes.entries / 10, turns));
+                    entries.addAll(
+                            RefusalsProbe.measure(Math.max(1, sizes.entries / 1_000), sizes.entries / 10, turns));
                     entries.addAll(RefusalsProbe.measure(sizes.entries / 10, sizes.entries / 10, turns));
                 }
                 case "crowd" -> entries.addAll(Crowd.measure(database, sizes.clients, sizes.period));

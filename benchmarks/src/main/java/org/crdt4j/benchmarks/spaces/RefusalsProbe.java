@@ -62,7 +62,8 @@ final class RefusalsProbe {
                 space.sync().synced().join();
                 network.cut();
                 long accepted = edit(space, edits, isRefused);
-                CompletableFuture<Void> last = space.sync().confirm(() -> space.counter("count").increment());
+                CompletableFuture<Void> last =
+                        space.sync().confirm(() -> space.counter("count").increment());
                 network.mend();
                 long start = System.nanoTime();
                 client.reconnect();

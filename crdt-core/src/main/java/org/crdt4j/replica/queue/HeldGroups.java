@@ -97,8 +97,9 @@ final class HeldGroups<R> {
         entries.forEach(entry -> byEvent.put(new Dot(entry.push.origin(), entry.push.last()), entry.objects.get(0)));
         for (CausalContext link : verdicts.links) {
             List<ObjectReplay> linked = new ArrayList<>();
-            link.forEachInterval((origin, first, last) -> linked.addAll(
-                    byEvent.subMap(new Dot(origin, first), true, new Dot(origin, last), true).values()));
+            link.forEachInterval((origin, first, last) ->
+                    linked.addAll(byEvent.subMap(new Dot(origin, first), true, new Dot(origin, last), true)
+                            .values()));
             linked.forEach(object -> leaders.put(leaderOf(object, leaders), leaderOf(linked.get(0), leaders)));
         }
         Map<ObjectReplay, List<QueuedEntry<R>>> groups = new LinkedHashMap<>();

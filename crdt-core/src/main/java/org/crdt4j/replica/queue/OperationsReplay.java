@@ -25,8 +25,8 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.op.OperationLog.Logged;
 import org.crdt4j.op.OperationLog;
+import org.crdt4j.op.OperationLog.Logged;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.op.SequenceOperations;
 import org.crdt4j.replica.message.Message;
@@ -122,8 +122,8 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         /* Receivers take operations in the order of their times. So none may follow a later one, which another program may have made. */
         VersionVector issuedBefore(HybridTimestamp time) {
             Map<ReplicaId, Long> last = new HashMap<>();
-            issued.forEach((author, byTime) ->
-                    Optional.ofNullable(byTime.lowerEntry(time)).ifPresent(entry -> last.put(author, entry.getValue())));
+            issued.forEach((author, byTime) -> Optional.ofNullable(byTime.lowerEntry(time))
+                    .ifPresent(entry -> last.put(author, entry.getValue())));
             return VersionVector.copyOf(last);
         }
     }
@@ -304,16 +304,14 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
             Map<ReplicaId, Long> follows = new HashMap<>();
             /* Work that is set aside is only read, and its reader skips all that it follows. */
             VersionVector past = edit.pasts.get(index);
-            (lane.purpose == Purpose.SET_ASIDE ? past : past.meet(generation.atServer).join(generation.issuedBefore(time)))
+            (lane.purpose == Purpose.SET_ASIDE
+                            ? past
+                            : past.meet(generation.atServer).join(generation.issuedBefore(time)))
                     .forEach(follows::put);
             follows.remove(lane.author);
             return new Logged<>(
                     lane.keepsNumbers ? old.event() : lane.next(1),
-                    new Tagged<>(
-                            operation,
-                            dot,
-                            VersionVector.copyOf(follows),
-                            time));
+                    new Tagged<>(operation, dot, VersionVector.copyOf(follows), time));
         }
 
         @SuppressWarnings("unchecked") // an operation is renamed to one of its own type
@@ -332,7 +330,8 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
             Logged<O> alone =
                     new Logged<>(ANY, new Tagged<>(tagged.operation(), ANY, VersionVector.empty(), tagged.time()));
             UnaryOperator<Dot> single = this::renamed;
-            WireFormat<OperationLog<O, S>> renaming = EventWatch.renaming(type.format(), this::checkKeepsItsNumbers, single);
+            WireFormat<OperationLog<O, S>> renaming =
+                    EventWatch.renaming(type.format(), this::checkKeepsItsNumbers, single);
             return codec.decode(renaming, codec.plain().encode(type.format(), edit.log.with(List.of(alone))))
                     .operations()
                     .get(0)

@@ -109,8 +109,8 @@ public final class Reissuer<R> {
         }
         List<Piece<R>> setAside = pieces.values().stream().map(this::setAside).toList();
         List<Reduction<R>> reductions = new ArrayList<>();
-        losses.forEach((loss, entries) -> reductions.add(
-                new Reduction<>(loss.needsOriginal ? setAside(entries) : piece(entries, List.of()), loss.rest, loss.removers)));
+        losses.forEach((loss, entries) -> reductions.add(new Reduction<>(
+                loss.needsOriginal ? setAside(entries) : piece(entries, List.of()), loss.rest, loss.removers)));
         return Optional.of(new Reissued<>(
                 log.encode(replacements),
                 log.encode(additions),
@@ -198,7 +198,8 @@ public final class Reissuer<R> {
             List<Dot> removers = entry.removers(entry.issue(Lane.trial()));
             if (!removers.isEmpty()
                     && removers.stream()
-                            .allMatch(event -> Objects.requireNonNull(entryWith(event)).is(Outcome.HELD_BACK))) {
+                            .allMatch(event ->
+                                    Objects.requireNonNull(entryWith(event)).is(Outcome.HELD_BACK))) {
                 entry.edits.forEach(ObjectReplay.Edit::keepWhole);
             }
         }

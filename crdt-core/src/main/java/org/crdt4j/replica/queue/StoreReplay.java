@@ -12,8 +12,8 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.NewNames;
-import org.crdt4j.causality.Reissuing.Purpose;
 import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.Reissuing.Purpose;
 import org.crdt4j.causality.Versions;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Causal;
@@ -133,7 +133,8 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         private Issued reissue(Lane lane, Object later) {
             long first = lane.last();
             Reissuing edit = new Reissuing(
-                    new Reissuing.Source(events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, unseen, memory),
+                    new Reissuing.Source(
+                            events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, unseen, memory),
                     lane.purpose,
                     lane.author,
                     lane.keepsNumbers ? null : lane::next);
@@ -188,8 +189,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         }
 
         private byte[] restAfter(int edit) {
-            Message.Part rest = reissue(Lane.trial(), edits.get(edit).after)
-                    .part();
+            Message.Part rest = reissue(Lane.trial(), edits.get(edit).after).part();
             return rest == null ? new byte[0] : rest.row().content();
         }
 

@@ -37,7 +37,8 @@ public record EventWatch<D>(
     }
 
     /** Returns a format that reads each single dot under a new name, which may change their order. */
-    public static <D> WireFormat<D> renaming(WireFormat<D> format, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots) {
+    public static <D> WireFormat<D> renaming(
+            WireFormat<D> format, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots) {
         return new WireFormat<>() {
             @Override
             public void write(D value, WireOutput out) {
@@ -61,7 +62,12 @@ public record EventWatch<D>(
         return format.read(new Watching(in, removals, origins, dots, false));
     }
 
-    private record Watching(WireInput in, DotConsumer removals, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots, boolean renamesDots)
+    private record Watching(
+            WireInput in,
+            DotConsumer removals,
+            Consumer<ReplicaId> origins,
+            UnaryOperator<Dot> dots,
+            boolean renamesDots)
             implements WireInput {
 
         @Override

@@ -112,7 +112,8 @@ final class OwnPart {
     /* Returns the elements and entries of other authors that some operations follow. */
     private static CausalContext namedOfOthers(ObjectDelta<?, ?, ?> changes, OperationLog<?, ?> log, Codec codec) {
         Set<Long> authors = new HashSet<>();
-        log.operations().forEach(each -> authors.add(each.operation().dot().replica().id()));
+        log.operations()
+                .forEach(each -> authors.add(each.operation().dot().replica().id()));
         MutableCausalContext named = new MutableCausalContext();
         UnaryOperator<Dot> dots = dot -> {
             if (!authors.contains(dot.replica().id())) {

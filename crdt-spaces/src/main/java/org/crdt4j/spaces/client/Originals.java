@@ -50,7 +50,8 @@ final class Originals {
             CausalContext rest = linksOf(work).rest();
             (pieces.stream().anyMatch(piece -> rest.max(piece.identity()) > 0) ? discarded : kept).add(work);
         }
-        kept.forEach(work -> verdicts.reducedBy(linksOf(work).rest(), linksOf(work).removers()));
+        kept.forEach(
+                work -> verdicts.reducedBy(linksOf(work).rest(), linksOf(work).removers()));
     }
 
     private static List<Work> of(Backlog backlog) {

@@ -76,7 +76,8 @@ record Refusals(
         identities.forEach(track.heldBack::notTaken);
         track.dropUpload();
         boolean hadOtherReason = track.client.shelf.heldBack(track.space).stream()
-                .anyMatch(work -> identities.contains(work.identity()) && work.reason().kind() != reason.kind());
+                .anyMatch(work ->
+                        identities.contains(work.identity()) && work.reason().kind() != reason.kind());
         if (hadOtherReason && reason.kind() == SyncReason.Kind.CONFLICTING_CLASSES && !named.isEmpty()) {
             boolean unused = withBacklog(this::dropRemovedValues);
         }

@@ -114,9 +114,7 @@ final class Shelf {
     /** Returns the descriptions of the work of a space, oldest first. */
     List<Work> of(String space) {
         List<Work> all = bySpace.getOrDefault(space, List.of());
-        return all.isEmpty()
-                ? all
-                : all.stream().filter(Work::isListed).toList();
+        return all.isEmpty() ? all : all.stream().filter(Work::isListed).toList();
     }
 
     /** Returns the work whose changes are still in their space: what is held back, and what was discarded after that. */
@@ -188,7 +186,12 @@ final class Shelf {
     }
 
     /** Work that is to be stored, with the events that it had in the queue. */
-    record Piece(CausalContext entries, SyncReason reason, OwnChanges changes, Work.Place place, Work.@Nullable Links links) {
+    record Piece(
+            CausalContext entries,
+            SyncReason reason,
+            OwnChanges changes,
+            Work.Place place,
+            Work.@Nullable Links links) {
 
         static Piece aside(CausalContext entries, SyncReason reason, OwnChanges changes) {
             return new Piece(entries, reason, changes, Work.Place.ASIDE, null);
@@ -208,7 +211,13 @@ final class Shelf {
      * @return false, with nothing changed, if another program has taken a step since
      */
     @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
-    boolean record(Track track, byte @Nullable [] before, LastStep step, List<Piece> pieces, List<Work> changed, List<Work> replaced) {
+    boolean record(
+            Track track,
+            byte @Nullable [] before,
+            LastStep step,
+            List<Piece> pieces,
+            List<Work> changed,
+            List<Work> replaced) {
         Edit edit = new Edit();
         changed.forEach(edit::describe);
         replaced.forEach(edit::remove);

@@ -14,9 +14,9 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.queue.Entry;
+import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.replica.queue.Reissued.Piece;
 import org.crdt4j.replica.queue.Reissued.Reduction;
-import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.replica.queue.Verdicts;
 import org.crdt4j.spaces.loaded.DeviceLog;
 import org.crdt4j.spaces.store.Store;
@@ -151,8 +151,8 @@ final class Step {
             Piece<SyncReason> piece = reduction.original();
             if (!piece.pushes().isEmpty()) {
                 Work.Links links = Originals.linksOf(reduction, result, moves);
-                pieces.add(new Shelf.Piece(
-                        piece.entries(), piece.reason(), readable(piece), Work.Place.ORIGINAL, links));
+                pieces.add(
+                        new Shelf.Piece(piece.entries(), piece.reason(), readable(piece), Work.Place.ORIGINAL, links));
             }
         }
         for (Piece<SyncReason> piece : result.heldBack()) {
@@ -187,7 +187,8 @@ final class Step {
         track.receipts.setAside(result.setAside());
         for (Reduction<SyncReason> reduction : result.reductions()) {
             Piece<SyncReason> piece = reduction.original();
-            track.receipts.fail(piece.entries(), piece.reason(), !reduction.rest().isEmpty());
+            track.receipts.fail(
+                    piece.entries(), piece.reason(), !reduction.rest().isEmpty());
         }
         result.heldBack().forEach(piece -> track.receipts.fail(piece.entries(), piece.reason(), true));
         track.receipts.moved(result.moved());

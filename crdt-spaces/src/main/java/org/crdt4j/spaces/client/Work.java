@@ -113,7 +113,18 @@ record Work(
 
     /** Returns such work as an original again, because the log has lost that step. */
     Work asOriginal() {
-        return new Work(mark, space, reason, time, generation, base, end, objects, Place.ORIGINAL, CausalContext.empty(), links);
+        return new Work(
+                mark,
+                space,
+                reason,
+                time,
+                generation,
+                base,
+                end,
+                objects,
+                Place.ORIGINAL,
+                CausalContext.empty(),
+                links);
     }
 
     /** Whether it is sent when the user may write to its space again. */

@@ -85,7 +85,9 @@ final class Ledger {
     /** A snapshot of a store without a server keeps no transactions apart, so all that a user has done until the sign-in may share one outcome. */
     void signedIn(String user) {
         List<Change> early = of(user).toList();
-        if (early.stream().flatMap(change -> change.edits.stream()).anyMatch(edit -> edit.sort == Edit.Sort.TOO_LARGE)) {
+        if (early.stream()
+                .flatMap(change -> change.edits.stream())
+                .anyMatch(edit -> edit.sort == Edit.Sort.TOO_LARGE)) {
             inSnapshot.put(user, early); // no other value makes the log long enough
         }
         boolean mayBeHeld = early.stream().anyMatch(change -> change.mayBeHeld);
@@ -227,8 +229,7 @@ final class Ledger {
         if (edit.mayHaveExpired) {
             return true;
         } else if (outcomes.get(change) == Outcome.STORED) {
-            return edit.perhapsReplacedBy.stream()
-                    .anyMatch(later -> outcomes.get(later) != Outcome.NOT_STORED);
+            return edit.perhapsReplacedBy.stream().anyMatch(later -> outcomes.get(later) != Outcome.NOT_STORED);
         }
         return !edit.perhapsReplacedBy.isEmpty()
                 || change.mayBeDiscarded

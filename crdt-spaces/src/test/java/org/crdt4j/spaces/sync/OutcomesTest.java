@@ -24,9 +24,9 @@ import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.faults.Cable;
+import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
-import org.crdt4j.faults.Devices;
 import org.crdt4j.op.OpCausalLog;
 import org.crdt4j.op.OpText;
 import org.crdt4j.replica.ReplicaObjects;
@@ -215,7 +215,9 @@ final class OutcomesTest {
         settle(space);
 
         assertEquals("refused", work(space).operations("text", OpText.type()).read(OpText::value));
-        assertEquals(List.of("refused"), work(space).operations("log", OpCausalLog.type()).read(OpCausalLog::value));
+        assertEquals(
+                List.of("refused"),
+                work(space).operations("log", OpCausalLog.type()).read(OpCausalLog::value));
     }
 
     @Test
