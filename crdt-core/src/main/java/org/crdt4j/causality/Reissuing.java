@@ -156,7 +156,12 @@ public final class Reissuing {
      * @param isInLaterState whether {@link Versions#after} has it
      */
     public boolean keeps(boolean isInLaterState) {
-        boolean isKept = isInLaterState || keepsAll || purpose != Purpose.HOLD_BACK;
+        return keepsAll || keepsUnlessRemoved(isInLaterState);
+    }
+
+    /** Like {@link #keeps}, but also an edit that {@linkplain #keepAll keeps all} loses the content, because its remover cannot name it. */
+    public boolean keepsUnlessRemoved(boolean isInLaterState) {
+        boolean isKept = isInLaterState || purpose != Purpose.HOLD_BACK;
         hasLostContent |= !isKept;
         return isKept;
     }
@@ -194,6 +199,17 @@ public final class Reissuing {
                     () -> CausalContext.of(at.present())
                             .minus(source.names.of(CausalContext.of(at.after())))
                             .minus(hasDefaults(at.before()) ? CausalContext.empty() : source.unseen)));
+            if (purpose == Purpose.HOLD_BACK) { // the first attempt did not have the held-back edits that keep all their content
+                CausalContext.of(at.present())
+                        .minus(source.names.of(CausalContext.of(at.after())))
+                        .forEachInterval(this::removeIfHeldBack);
+            }
+        }
+    }
+
+    private void removeIfHeldBack(ReplicaId origin, long low, long high) {
+        if ((events != null && origin.equals(author)) || source.heldBack.covers(origin, low)) {
+            remove(CausalContext.ofInterval(origin, low, high));
         }
     }
 

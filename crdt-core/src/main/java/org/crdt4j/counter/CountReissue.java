@@ -25,17 +25,21 @@ final class CountReissue {
         CountStore result = resets ? edit.once(at.before(), () -> marksOfReset(own, at, edit)) : CountStore.empty();
         long amount = 0;
         Dot event = null;
+        long birth = 0;
         for (Entry entry : own.entries()) {
             Dot last = new Dot(entry.origin(), entry.event());
-            if (edit.isNew(last) && !entry.isZero() && edit.keeps(counts(entry, at.after()))) {
+            if (edit.isNew(last) && !entry.isZero() && edit.keepsUnlessRemoved(counts(entry, at.after()))) {
                 amount = Math.addExact(amount, amountOf(entry, at.before().entryOf(entry.origin())));
                 event = last;
+                birth = edit.isNew(new Dot(entry.origin(), entry.birth())) ? entry.birth() : entry.event();
             }
         }
         if (event != null) {
             Entry earlier = result.entryOf(edit.author());
             earlier = earlier == null ? at.present().entryOf(edit.author()) : earlier;
-            result = result.with(continued(earlier, edit.add(event, 1), amount));
+            Dot name = edit.add(event, 1);
+            /* A count that keeps its numbers keeps its beginning too, so that later deltas as they were made still continue it. */
+            result = result.with(continued(earlier, name.equals(event) ? birth : name.counter(), name, amount));
         }
         edit.remove(CausalContext.of(result));
         return result;
@@ -83,9 +87,9 @@ final class CountReissue {
         return Math.subtractExact(entry.total(), before != null && goesOn ? before.total() : entry.resetTotal());
     }
 
-    private static Entry continued(@Nullable Entry earlier, Dot event, long amount) {
+    private static Entry continued(@Nullable Entry earlier, long birth, Dot event, long amount) {
         if (earlier == null) {
-            return new Entry(event.replica(), event.counter(), event.counter(), amount, 0, 0);
+            return new Entry(event.replica(), birth, event.counter(), amount, 0, 0);
         }
         return new Entry(
                 event.replica(),

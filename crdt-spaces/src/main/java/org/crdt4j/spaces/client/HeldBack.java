@@ -97,8 +97,23 @@ final class HeldBack {
                 waiting.add(entry.origin());
                 notTaken.add(entry.origin());
             }
+            if (entry.isTooLarge() && candidates.stream().anyMatch(work -> work.identity().equals(entry.origin()))) {
+                Track track = backlog.track;
+                boolean unused = explain(track, Set.of(entry.origin()), UploadParts.tooLarge(track.client, entry.bytes()));
+            }
         }
         return due;
+    }
+
+    /** Gives held-back work the reason that is in its way now. Returns whether some of it had another kind of reason. */
+    static boolean explain(Track track, Set<ReplicaId> identities, SyncReason reason) {
+        Shelf shelf = track.client.shelf;
+        List<Work> outdated = shelf.heldBack(track.space).stream()
+                .filter(work ->
+                        identities.contains(work.identity()) && work.reason().kind() != reason.kind())
+                .toList();
+        outdated.forEach(work -> shelf.describe(work.heldBackFor(reason)));
+        return !outdated.isEmpty();
     }
 
     /** Records that the server has not taken the entries of an identity, and may take them later. */

@@ -75,19 +75,12 @@ record Refusals(
         }
         identities.forEach(track.heldBack::notTaken);
         track.dropUpload();
-        boolean hadOtherReason = track.client.shelf.heldBack(track.space).stream()
-                .anyMatch(work ->
-                        identities.contains(work.identity()) && work.reason().kind() != reason.kind());
-        if (hadOtherReason && reason.kind() == SyncReason.Kind.CONFLICTING_CLASSES && !named.isEmpty()) {
-            boolean unused = withBacklog(this::dropRemovedValues);
+        if (reason.kind() == SyncReason.Kind.CONFLICTING_CLASSES
+                && !named.isEmpty()
+                && HeldBack.explain(track, identities, reason)) {
+            /* A later entry of the same work may have removed the value that the server has named. */
+            boolean unused = withBacklog(backlog -> new Step(backlog).take());
         }
-    }
-
-    /* A later entry of the same work may have removed the value that the server has named. */
-    private boolean dropRemovedValues(Backlog backlog) {
-        Step step = new Step(backlog);
-        step.verdicts.mayBeObstacles(named.get(0).events());
-        return step.take();
     }
 
     private <R> R withBacklog(Function<Backlog, R> code) {

@@ -102,6 +102,11 @@ record Work(
         return new Work(mark, space, reason, time, generation, base, end, objects, newPlace, entries, links);
     }
 
+    /** Returns this work with the reason for which the server cannot take it now. */
+    Work heldBackFor(SyncReason newReason) {
+        return new Work(mark, space, newReason, time, generation, base, end, objects, place, entries, links);
+    }
+
     Work withLinks(Links newLinks) {
         return new Work(mark, space, reason, time, generation, base, end, objects, place, entries, newLinks);
     }
