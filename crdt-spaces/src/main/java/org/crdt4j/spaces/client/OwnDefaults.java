@@ -70,7 +70,7 @@ final class OwnDefaults {
                     Runnable reception = () -> problem.set(loaded.receive(arriving));
                     if (late.isEmpty()) {
                         reception.run();
-                    } else if (!stepFor(track, loaded, late).take(arriving, reception)) {
+                    } else if (!stepFor(track, loaded, late).take(arriving, server, reception)) {
                         problem.set(receiveBesideState(track, loaded, late, arriving));
                     }
                     return Optional.ofNullable(problem.get());

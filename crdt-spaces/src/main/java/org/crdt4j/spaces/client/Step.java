@@ -104,15 +104,16 @@ final class Step {
 
     /** Takes the step. Returns false, with nothing changed, if the entries cannot be separated from each other. */
     boolean take() {
-        return take(List.of(), () -> {});
+        return take(List.of(), VersionVector.empty(), () -> {});
     }
 
     /**
      * Like the other form, on the state that the server has after an answer.
      *
+     * @param server the version to which the messages lead
      * @param reception applies and stores the messages; it runs only if the step is taken
      */
-    boolean take(List<byte[]> arriving, Runnable reception) {
+    boolean take(List<byte[]> arriving, VersionVector server, Runnable reception) {
         log.expect(arriving);
         Reissued<SyncReason> result = reissue();
         while (result != null && originals.shareOutcomes(result)) {
@@ -125,7 +126,7 @@ final class Step {
         List<Work> ended = backlog.held.stream()
                 .filter(work -> identities.contains(work.identity()))
                 .toList();
-        record(result, ended);
+        record(result, ended, backlog.version.join(server));
         log.apply(result, reception);
         report(result, ended);
         return true;
@@ -141,7 +142,7 @@ final class Step {
     }
 
     /* Discarded work stays until the server has its empty events, or a lost step would bring its content back. */
-    private void record(Reissued<SyncReason> result, List<Work> ended) {
+    private void record(Reissued<SyncReason> result, List<Work> ended, VersionVector base) {
         List<Shelf.Piece> pieces = new ArrayList<>();
         for (Piece<SyncReason> piece : result.setAside()) {
             pieces.add(Shelf.Piece.aside(piece.entries(), piece.reason(), readable(piece)));
@@ -156,8 +157,8 @@ final class Step {
             }
         }
         for (Piece<SyncReason> piece : result.heldBack()) {
-            OwnChanges read = OwnChanges.ofReissued(backlog.loaded.replica(), backlog.version, piece.pushes());
-            VersionVector end = backlog.version.join(Backlog.lastEventsOf(piece.events()));
+            OwnChanges read = OwnChanges.ofReissued(backlog.loaded.replica(), base, piece.pushes());
+            VersionVector end = base.join(Backlog.lastEventsOf(piece.events()));
             OwnChanges changes = new OwnChanges(read.from(), end, read.objects(), read.messages(), read.surroundings());
             pieces.add(new Shelf.Piece(piece.entries(), piece.reason(), changes, Work.Place.HELD_BACK, null));
         }
