@@ -34,19 +34,14 @@ interface Dialect {
     /** Does work in a durable transaction, in which each statement sees all that was committed before it. */
     <R extends @Nullable Object> R transaction(Session.Work<R> work) throws SQLException;
 
-    /** Returns whether statements find the tables. */
-    boolean hasTables(Session session) throws SQLException;
+    /** Looks for the tables, and returns whether they exist. Further statements use the tables that were found first. */
+    boolean findTables() throws SQLException;
 
-    /** Returns whether {@link JdbcStore#createSchema} has to create the tables. */
-    default boolean needsTables(Session session) throws SQLException {
-        return !hasTables(session);
-    }
+    /** Creates the tables unless the application has some, and finds them. Any number of processes may do so at once. */
+    void createTables() throws SQLException;
 
-    /** Marks the tables that {@link JdbcStore#createSchema} has just created. */
-    default void createdTables(Session session) throws SQLException {}
-
-    /** Keeps others from creating the tables until the transaction ends. */
-    void lockSchema(Session session) throws SQLException;
+    /** Returns the tables for the followers of this store, which it creates if they are missing. */
+    TableNames followerTables() throws SQLException;
 
     /** Returns SQL for the time of the database, in milliseconds. */
     String now();

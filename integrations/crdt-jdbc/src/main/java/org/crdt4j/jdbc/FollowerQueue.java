@@ -53,10 +53,6 @@ final class FollowerQueue {
         this.tables = tables;
         this.steps = steps;
         this.feed = feed;
-        steps.write(session -> {
-            tables.create(session);
-            return true;
-        });
         String stored = steps.write(session -> tables.register(session, prefix));
         if (!stored.equals(prefix)) {
             throw new IllegalStateException("the follower '" + name + "' has followed the prefix '" + stored

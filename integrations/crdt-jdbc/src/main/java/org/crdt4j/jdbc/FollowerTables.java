@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of one follower: its position in the feed, and the spaces that wait for it. Each method runs in the caller's transaction. */
 final class FollowerTables {
@@ -43,16 +44,13 @@ final class FollowerTables {
         }
     }
 
-    /** Creates the tables if they are missing. */
-    void create(Session session) throws SQLException {
+    /** Returns the tables of followers in the named schema or on the search path, and creates them if they are missing. */
+    TableNames findOrCreate(Session session, @Nullable String schema) throws SQLException {
         if (isPostgres) {
-            session.execute(Postgres.LOCK_SCHEMA);
+            return SearchPath.of(session, schema).findOrCreate(session, SearchPath.Tables.FOLLOWERS);
         }
-        if (!isPostgres || !postgresHasTables(session)) {
-            for (String statement : Schema.statementsOf(SpaceFollower.schema())) {
-                session.execute(statement.replaceFirst("create (table|index)", "$0 if not exists"));
-            }
-        }
+        SearchPath.checkUnnamed(schema);
+        return Sqlite.createFollowerTables(session);
     }
 
     /** Adds the row of the follower if it is missing, and returns the prefix that is stored for it. */
@@ -60,13 +58,6 @@ final class FollowerTables {
         session.update("insert into crdt_follower values (?, ?, 0) on conflict (name) do nothing", name, prefix);
         return session.query("select prefix from crdt_follower where name = ?", row -> row.getString(1), name)
                 .get(0);
-    }
-
-    /* As for spaces, tables later in the search path count only for a user who cannot create any. */
-    private static boolean postgresHasTables(Session session) throws SQLException {
-        String sql = "select 1 from pg_tables where tablename = 'crdt_follower' and (schemaname = current_schema()"
-                + " or schemaname = any (current_schemas(false)) and not has_schema_privilege(current_schema(), 'create'))";
-        return !session.query(sql, row -> true).isEmpty();
     }
 
     /** Takes the lock of the follower until the transaction ends. Returns false if another process has it and the caller does not wait. */

@@ -16,6 +16,7 @@ import org.crdt4j.jdbc.FollowerTables.Waiting;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.StoreException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a follower. One step copies a page of the feed into the table of waiting spaces; the other handles one waiting space. Each
@@ -32,12 +33,14 @@ final class Following {
     private final SpaceFollower.Transactions transactions;
     private final SpaceFollower.Handler handler;
     private final FollowerTables tables;
+    private final TableNames names;
     private final FollowerQueue queue;
 
     /** Registers the follower in the database. */
     Following(
             String name,
             String prefix,
+            @Nullable String schema,
             Duration timeout,
             Spaces spaces,
             SpaceFollower.Transactions transactions,
@@ -48,6 +51,10 @@ final class Following {
         this.transactions = transactions;
         this.handler = handler;
         tables = new FollowerTables(name, inTransaction(session -> Database.of(session.connection())));
+        names = inTransaction(session -> {
+            tables.begin(session, timeout);
+            return tables.findOrCreate(session, schema);
+        });
         queue = new FollowerQueue(name, prefix, tables, this::step, this::feed);
     }
 
@@ -160,7 +167,7 @@ final class Following {
     private <R> R step(Session.Work<R> work) {
         return inTransaction(session -> {
             tables.begin(session, timeout);
-            return work.on(session);
+            return work.in(names).on(session);
         });
     }
 

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * A store in PostgreSQL or SQLite. The application adds the driver: {@code org.postgresql:postgresql} or {@code org.xerial:sqlite-jdbc}.
  *
  * <p>A store on a {@code DataSource} connects on first use. That throws {@link IllegalStateException} if the database is of another kind, or
- * lacks the tables: see {@link #createSchema()} and {@link Database#schema()}.
+ * lacks the tables: see {@link #createSchema()} and {@link Database#schema()}. On PostgreSQL the store then finds the schema of its tables,
+ * and keeps to it whatever the search path of a later connection is. {@link #inSchema} names the schema instead.
  *
  * <p>After restoring a backup, run {@code delete from crdt_identity} before any process connects.
  */
@@ -38,6 +39,7 @@ public final class JdbcStore implements Store {
     private final Listeners listeners = new Listeners();
     private final Notifications notifications = new Notifications();
     private final AtomicReference<@Nullable Dialect> dialect = new AtomicReference<>();
+    private volatile @Nullable String schema;
     private volatile boolean checked;
     private volatile boolean closed;
 
@@ -89,9 +91,28 @@ public final class JdbcStore implements Store {
     }
 
     /**
+     * Names the schema of PostgreSQL that has the tables, or in which {@link #createSchema()} creates them, and returns this store. The search
+     * path then has no effect. Call it before any other method.
+     *
+     * @param name the exact name of a schema that exists, without quotes
+     * @throws IllegalStateException if the store has been used
+     */
+    public JdbcStore inSchema(String name) {
+        SearchPath.checkName(name);
+        if (dialect.get() != null) {
+            throw new IllegalStateException("call inSchema before the store is used, and only for PostgreSQL");
+        }
+        schema = name;
+        return this;
+    }
+
+    /**
      * Creates the tables in the current schema unless it has them, and returns this store. Any number of processes may do so at once. A user
      * who may not create tables there uses those that the search path leads to. Tables that version 0.3.0 or a migration has created are
      * used wherever they are in the search path.
+     *
+     * @throws IllegalStateException if only a later schema of the search path has tables, and this method has created those. They may hold
+     *     the spaces of this application or of another, so choose with {@link #inSchema}
      */
     public JdbcStore createSchema() {
         return createSchema("create the tables");
@@ -99,7 +120,7 @@ public final class JdbcStore implements Store {
 
     private JdbcStore createSchema(String action) {
         try {
-            Schema.create(detect());
+            detect().createTables();
         } catch (SQLException failure) {
             throw Failures.of(action, failure);
         }
@@ -277,15 +298,16 @@ public final class JdbcStore implements Store {
     @Override
     public QuietFollower follow(QuietFollower.Plan plan, Consumer<String> handler) {
         String action = "use the tables of followers";
+        TableNames names = call(action, Dialect::followerTables);
         FollowerQueue.Steps steps = new FollowerQueue.Steps() {
             @Override
             public <R> R write(Session.Work<R> work) {
-                return call(action, ready -> ready.transaction(work));
+                return call(action, ready -> ready.transaction(work.in(names)));
             }
 
             @Override
             public <R> R read(Session.Work<R> work) {
-                return query(action, work);
+                return query(action, work.in(names));
             }
         };
         return QuietFollowing.start(this, call(action, Dialect::database), steps, plan, handler);
@@ -335,12 +357,13 @@ public final class JdbcStore implements Store {
     private Dialect dialectOf(Session session) throws SQLException {
         String product = session.connection().getMetaData().getDatabaseProductName();
         if (product.equals("SQLite")) {
+            SearchPath.checkUnnamed(schema);
             return new Sqlite(connections, session);
         }
         if (product.equals("PostgreSQL")) {
             product = session.text("select version()"); // other databases use its driver
             if (product.startsWith("PostgreSQL ") && !product.contains("-YB-") && !product.contains("Redshift")) {
-                return new Postgres(connections, notifications);
+                return new Postgres(connections, notifications, schema);
             }
         }
         throw new IllegalStateException("crdt-jdbc works with PostgreSQL and SQLite, but the database is " + product

@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.jdbc.SearchPath.Tables;
 import org.crdt4j.spaces.store.Store.Append;
 import org.crdt4j.spaces.store.Store.Head;
 import org.crdt4j.spaces.store.Store.Log;
@@ -22,11 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Postgres implements Dialect {
     private static final String SERIALIZATION_FAILURE = "40001";
-
-    private static final String OWN_SCHEMA_COMMENT =
-            "crdt4j: the spaces of the applications whose current schema this is";
-
-    static final String LOCK_SCHEMA = "select pg_advisory_xact_lock(x'63726474346a'::bigint)"; // "crdt4j"
 
     static final String NOW = "(date_part('epoch', clock_timestamp()) * 1000)::bigint";
 
@@ -104,13 +101,16 @@ final class Postgres implements Dialect {
             where space = any ((select spaces from numbered)::text[]) and dirty
             """.replace("{guards}", GUARDS).replace("{step}", String.valueOf(FEED_STEP));
 
-    private final Connections connections;
+    private final SchemaConnections connections;
+    private final @Nullable String namedSchema;
     private final Notifications notifications;
     private final Notifier notifier;
     private volatile boolean stricterIsolation;
 
-    Postgres(Connections connections, Notifications notifications) {
-        this.connections = connections;
+    /** Without a named schema, the tables are looked for in the search path. */
+    Postgres(Connections source, Notifications notifications, @Nullable String namedSchema) {
+        connections = new SchemaConnections(source);
+        this.namedSchema = namedSchema;
         this.notifications = notifications;
         notifier = new Notifier(connections);
     }
@@ -158,39 +158,43 @@ final class Postgres implements Dialect {
     }
 
     @Override
-    public boolean hasTables(Session session) throws SQLException {
+    public boolean findTables() throws SQLException {
+        if (connections.place() == null) {
+            SearchPath path = read(this::searchPath);
+            read(session -> path.find(session, Tables.SPACES)).ifPresent(names -> connections.found(path, names));
+        }
+        return connections.place() != null;
+    }
+
+    @Override
+    public void createTables() throws SQLException {
+        SchemaConnections.Place known = connections.place();
+        SearchPath path = read(session -> known == null
+                ? searchPath(session)
+                : SearchPath.of(session, known.names().schema()));
+        connections.found(path, findOrCreate(path, Tables.SPACES));
+    }
+
+    @Override
+    public TableNames followerTables() throws SQLException {
+        return findOrCreate(Objects.requireNonNull(connections.place()).path(), Tables.FOLLOWERS);
+    }
+
+    private TableNames findOrCreate(SearchPath path, Tables tables) throws SQLException {
+        Optional<TableNames> own = read(session -> path.findOwn(session, tables));
+        return own.isPresent() ? own.orElseThrow() : transaction(session -> path.findOrCreate(session, tables));
+    }
+
+    private SearchPath searchPath(Session session) throws SQLException {
         String encoding = session.text("select current_setting('server_encoding')");
-        if (!encoding.equals("UTF8") && !encoding.equals("SQL_ASCII")) {
+        if (!storesAllText(encoding)) {
             throw new IllegalStateException("spaces need a database with the encoding UTF8, but this has " + encoding);
         }
-        String sql =
-                "select 1 from pg_tables where tablename = 'crdt_store' and schemaname = any (current_schemas(false))";
-        return !session.query(sql, row -> true).isEmpty();
+        return SearchPath.of(session, namedSchema);
     }
 
-    /**
-     * Tables later in the search path may belong to another application, so they count only for a user who cannot create any. That does not
-     * hold for tables without our comment: version 0.3.0 has found those through the search path, so they may hold this application's data.
-     */
-    @Override
-    public boolean needsTables(Session session) throws SQLException {
-        if (!hasTables(session)) {
-            return true;
-        }
-        String sql = "select 1 from pg_class where oid = 'crdt_store'::regclass"
-                + " and relnamespace <> (select oid from pg_namespace where nspname = current_schema())"
-                + " and has_schema_privilege(current_schema(), 'create') and obj_description(oid, 'pg_class') = ?";
-        return !session.query(sql, row -> true, OWN_SCHEMA_COMMENT).isEmpty();
-    }
-
-    @Override
-    public void createdTables(Session session) throws SQLException {
-        session.execute("comment on table crdt_store is '" + OWN_SCHEMA_COMMENT + "'");
-    }
-
-    @Override
-    public void lockSchema(Session session) throws SQLException {
-        session.execute(LOCK_SCHEMA);
+    static boolean storesAllText(String encoding) {
+        return encoding.equals("UTF8") || encoding.equals("SQL_ASCII");
     }
 
     @Override

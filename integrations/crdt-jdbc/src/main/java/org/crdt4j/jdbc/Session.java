@@ -18,6 +18,14 @@ final class Session implements AutoCloseable {
     /** What is done with a session. */
     interface Work<R extends @Nullable Object> {
         R on(Session session) throws SQLException;
+
+        /** Returns this work on the given tables. */
+        default Work<R> in(TableNames tables) {
+            return session -> {
+                session.use(tables);
+                return on(session);
+            };
+        }
     }
 
     /** Reads the current row. */
@@ -28,6 +36,7 @@ final class Session implements AutoCloseable {
     private final Connection connection;
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private @Nullable String guard;
+    private TableNames names = TableNames.BARE;
 
     Session(Connection connection) {
         this.connection = connection;
@@ -35,6 +44,11 @@ final class Session implements AutoCloseable {
 
     Connection connection() {
         return connection;
+    }
+
+    /** Sets the schema of the tables that further statements name. */
+    void use(TableNames tables) {
+        names = tables;
     }
 
     /** Makes the database evaluate a condition before each further query of this session. The condition is true, or fails the query. */
@@ -63,7 +77,7 @@ final class Session implements AutoCloseable {
     /** Runs SQL without parameters, which may be several statements. */
     void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+            statement.execute(names.in(sql));
         }
     }
 
@@ -144,7 +158,8 @@ final class Session implements AutoCloseable {
         }
     }
 
-    private PreparedStatement prepared(String sql, @Nullable Object[] values) throws SQLException {
+    private PreparedStatement prepared(String bare, @Nullable Object[] values) throws SQLException {
+        String sql = names.in(bare);
         PreparedStatement statement = statements.get(sql);
         if (statement == null) {
             statement = connection.prepareStatement(sql);

@@ -13,6 +13,7 @@ import javax.sql.DataSource;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls a handler for each space that has changed, inside an SQL transaction of the application. Use it to keep tables for lists and reports.
@@ -179,6 +180,7 @@ public final class SpaceFollower implements AutoCloseable {
         private final Spaces spaces;
         private final Function<Duration, Transactions> transactions;
         private String prefix = "";
+        private @Nullable String schema;
         private Duration pollEvery = Duration.ofSeconds(1);
         private Duration timeout = Duration.ofMinutes(1);
 
@@ -191,6 +193,17 @@ public final class SpaceFollower implements AutoCloseable {
         /** Follows only the spaces whose names begin with a prefix. The default is all spaces. Another prefix needs another name. */
         public Builder prefix(String value) {
             prefix = value.isEmpty() ? value : Store.checkName(value);
+            return this;
+        }
+
+        /**
+         * Names the schema of PostgreSQL that has the tables of followers, or in which they are created. By default the follower finds them
+         * in the search path when it starts. The statements of the handler are not affected.
+         *
+         * @param value the exact name of a schema that exists, without quotes
+         */
+        public Builder inSchema(String value) {
+            schema = SearchPath.checkName(value);
             return this;
         }
 
@@ -220,12 +233,13 @@ public final class SpaceFollower implements AutoCloseable {
          * Creates the tables of followers if they are missing, and starts the follower on a thread of its own.
          *
          * @throws org.crdt4j.spaces.store.StoreException if the database does not answer
-         * @throws IllegalStateException if the name was used with another prefix, or the database is neither PostgreSQL nor SQLite
+         * @throws IllegalStateException if the name was used with another prefix, if the database is neither PostgreSQL nor SQLite, or if
+         *     only a later schema of the search path has tables that a follower has created; choose with {@link #inSchema} then
          */
         public SpaceFollower start(Handler handler) {
             Objects.requireNonNull(handler, "handler");
             SpaceFollower follower = new SpaceFollower(
-                    this, new Following(name, prefix, timeout, spaces, transactions.apply(timeout), handler));
+                    this, new Following(name, prefix, schema, timeout, spaces, transactions.apply(timeout), handler));
             follower.thread.start();
             return follower;
         }

@@ -87,7 +87,39 @@ final class Sqlite implements Dialect {
     }
 
     @Override
-    public boolean hasTables(Session session) throws SQLException {
+    public boolean findTables() throws SQLException {
+        return read(Sqlite::hasTables);
+    }
+
+    @Override
+    public void createTables() throws SQLException {
+        if (findTables()) {
+            return;
+        }
+        transaction(session -> {
+            if (!hasTables(session)) { // the transaction locks the whole file
+                for (String statement : Schema.statementsOf(database().schema())) {
+                    session.execute(statement);
+                }
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public TableNames followerTables() throws SQLException {
+        return transaction(Sqlite::createFollowerTables);
+    }
+
+    /** Creates the tables of followers if they are missing. */
+    static TableNames createFollowerTables(Session session) throws SQLException {
+        for (String statement : Schema.statementsOf(Database.resource("followers.sql"))) {
+            session.execute(statement.replaceFirst("create (table|index)", "$0 if not exists"));
+        }
+        return TableNames.BARE;
+    }
+
+    private static boolean hasTables(Session session) throws SQLException {
         String encoding = session.text("pragma encoding");
         if (!encoding.equals("UTF-8")) {
             throw new IllegalStateException("spaces need a database with the encoding UTF-8, but this has " + encoding);
@@ -95,10 +127,6 @@ final class Sqlite implements Dialect {
         return !session.query("select 1 from sqlite_master where name = 'crdt_store'", row -> true)
                 .isEmpty();
     }
-
-    /** Does nothing, since a transaction locks the whole file. */
-    @Override
-    public void lockSchema(Session session) {}
 
     @Override
     public String now() {

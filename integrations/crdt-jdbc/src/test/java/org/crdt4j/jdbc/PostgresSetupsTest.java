@@ -47,18 +47,23 @@ final class PostgresSetupsTest {
     }
 
     @Test
-    void applicationWhoseSearchPathGoesOnToAnother_getsTablesOfItsOwn() throws FencedException {
-        Logged log = fixtures.closing(new Logged());
+    void applicationWhoseSearchPathGoesOnToAnother_hasToNameItsSchema() throws FencedException {
         write(fixtures.direct(url).lease(LONG), "s", "of the first");
-        String both = PostgresCluster.shared().newSchema() + "," + schema();
+        String second = PostgresCluster.shared().newSchema();
+        String both = second + "," + schema();
         Store withoutCreating = fixtures.closing(JdbcStore.of(source(both)));
         assertEquals(List.of("of the first"), changes(withoutCreating, "s"));
 
-        write(fixtures.direct(both).lease(LONG), "s", "of the second");
+        String refusal = assertThrows(IllegalStateException.class, () -> fixtures.direct(both))
+                .getMessage();
+        assertTrue(refusal.contains("inSchema(\"" + schema() + "\")"), refusal);
+        JdbcStore first = fixtures.closing(JdbcStore.of(source(both)).inSchema(schema()));
+        assertEquals(List.of("of the first"), changes(first.createSchema(), "s"));
+        JdbcStore own = JdbcStore.of(source(both)).inSchema(source(second).getCurrentSchema());
+        write(fixtures.closing(own).createSchema().lease(LONG), "s", "of the second");
 
         assertEquals(List.of("of the second"), changes(fixtures.direct(both), "s"));
         assertEquals(List.of("of the first"), changes(fixtures.direct(url), "s"));
-        assertEquals(1, log.count("a later schema of the search path"));
     }
 
     @Test

@@ -255,7 +255,7 @@ final class PostgresTest {
         write(lease, "s", "a");
         write(lease, "s", "b");
         long holderToken = Long.parseLong(value(url, "select life from crdt_identity"));
-        Dialect delayed = new Postgres(new PoolConnections(source(url)), new Notifications());
+        Dialect delayed = new Postgres(new PoolConnections(source(url)), new Notifications(), null);
         List<Append> batch = List.of(new Append("s", 0, List.of(new Change("", bytes("late")))));
         assertNull(delayed.append(
                 new Dialect.Claim(lease.identity(), holderToken, value(url, "select lineage from crdt_identity"), 0, 1),

@@ -166,7 +166,7 @@ final class QuietFollowerTest {
         FollowerTables tables = new FollowerTables("copies", kind);
         try (Connection connection = DriverManager.getConnection(url);
                 Session session = new Session(connection)) {
-            tables.create(session);
+            tables.findOrCreate(session, null);
             tables.changed(session, "doc/notes", Duration.ZERO, DAY);
             assertEquals(List.of("doc/notes"), tables.free(session, 1));
             tables.changed(session, "doc/notes", DAY, DAY);

@@ -104,6 +104,7 @@ record CrdtProperties(
      *
      * @param enabled Whether to open spaces in the DataSource. There is then no replica, unless a property of its node or storage is set.
      * @param createSchema Whether to create the tables if they are missing.
+     * @param schema The schema of PostgreSQL for the tables of spaces and followers. By default they are found in the search path.
      * @param memory Heap for the loaded spaces. By default a quarter of the maximum.
      * @param unloadAfter Time without use after which a space is unloaded.
      * @param lease How long the instance keeps its identity without reaching the database. Choose more than a failover takes.
@@ -118,6 +119,7 @@ record CrdtProperties(
     record Spaces(
             @DefaultValue("false") boolean enabled,
             @DefaultValue("true") boolean createSchema,
+            @Nullable String schema,
             @Nullable DataSize memory,
             @DefaultValue("5m") Duration unloadAfter,
             @DefaultValue("30s") Duration lease,

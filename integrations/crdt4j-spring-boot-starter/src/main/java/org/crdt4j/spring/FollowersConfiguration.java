@@ -28,8 +28,11 @@ class FollowersConfiguration {
     @Bean
     @DependsOnDatabaseInitialization
     SpaceFollowers crdt4jFollowers(
-            Spaces spaces, ObjectProvider<DataSource> pools, ObjectProvider<PlatformTransactionManager> managers) {
-        return new SpaceFollowers(spaces, () -> {
+            Spaces spaces,
+            CrdtProperties properties,
+            ObjectProvider<DataSource> pools,
+            ObjectProvider<PlatformTransactionManager> managers) {
+        return new SpaceFollowers(spaces, properties.spaces().schema(), () -> {
             DataSource pool = pools.getObject();
             return new InSpring(pool, managers.getIfAvailable(() -> new DataSourceTransactionManager(pool)));
         });

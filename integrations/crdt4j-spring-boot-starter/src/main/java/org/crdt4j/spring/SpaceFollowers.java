@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.crdt4j.jdbc.SpaceFollower;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bean that starts {@linkplain SpaceFollower followers} in Spring's transactions, and shows their lag in health and metrics. It exists
@@ -16,12 +17,14 @@ import org.crdt4j.spaces.Spaces;
 public final class SpaceFollowers implements AutoCloseable {
 
     private final Spaces spaces;
+    private final @Nullable String schema;
     private final Supplier<SpaceFollower.Transactions> transactions;
     private final List<SpaceFollower> started = new CopyOnWriteArrayList<>();
     private final List<Consumer<SpaceFollower>> observers = new CopyOnWriteArrayList<>();
 
-    SpaceFollowers(Spaces spaces, Supplier<SpaceFollower.Transactions> transactions) {
+    SpaceFollowers(Spaces spaces, @Nullable String schema, Supplier<SpaceFollower.Transactions> transactions) {
         this.spaces = spaces;
+        this.schema = schema;
         this.transactions = transactions;
     }
 
@@ -44,6 +47,9 @@ public final class SpaceFollowers implements AutoCloseable {
                     "there is a follower '" + name + "' already: give each a name of its own");
         }
         SpaceFollower.Builder builder = SpaceFollower.builder(name, spaces, transactions.get());
+        if (schema != null) {
+            builder.inSchema(schema);
+        }
         settings.accept(builder);
         SpaceFollower follower = builder.start((space, connection) -> handler.accept(space));
         started.add(follower);

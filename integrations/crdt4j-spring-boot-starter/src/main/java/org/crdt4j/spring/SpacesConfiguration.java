@@ -27,6 +27,10 @@ class SpacesConfiguration {
     @DependsOnDatabaseInitialization
     Store crdt4jStore(DataSource dataSource, CrdtProperties properties) {
         JdbcStore store = JdbcStore.of(dataSource);
+        String schema = properties.spaces().schema();
+        if (schema != null) {
+            store.inSchema(schema);
+        }
         return properties.spaces().createSchema() ? store.createSchema() : store;
     }
 
