@@ -4,6 +4,7 @@ package org.crdt4j.replica;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
@@ -107,6 +108,10 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
      */
     public abstract CausalContext missing();
 
+    /** Returns whether an operation other than the initial content is in effect in the present generation. */
+    @InternalApi
+    public abstract boolean isEdited();
+
     /** Hides the type parameter of the state from applications. */
     static final class Over<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> extends ReplicatedOperations<T, O, C> {
 
@@ -164,6 +169,11 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
         @Override
         public CausalContext missing() {
             return object.ask(OperationObject::missing);
+        }
+
+        @Override
+        public boolean isEdited() {
+            return object.ask(live -> !live.delivered().origins().stream().allMatch(InitialContent::isInitial));
         }
     }
 }

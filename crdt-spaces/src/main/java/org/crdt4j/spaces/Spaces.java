@@ -3,6 +3,7 @@ package org.crdt4j.spaces;
 
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.DeviceSync;
@@ -63,7 +64,8 @@ public final class Spaces implements AutoCloseable {
 
     /**
      * Returns which spaces any process has changed or deleted, to keep an index or a view. No commit is missed; several of one space may be
-     * reported as one. No space is loaded, and those that are loaded here have the reported changes when this returns.
+     * reported as one. No space is loaded, and those that are loaded here have the reported changes when this returns. The
+     * exception is a space whose log this process cannot read; its {@link Space#refresh} throws.
      *
      * @param after 0 at first, then the position of the last change that you have handled; it stays valid after a restart
      * @param limit the size of a page; an empty one means that there is nothing new
@@ -74,11 +76,17 @@ public final class Spaces implements AutoCloseable {
         }
         Caller.checkOutside("asking for changes");
         List<Store.Changed> page = engine.spaces.openStore().feed(after, checkLimit(limit));
-        page.forEach(each -> engine.spaces.reader.reach(each.space(), each.head()));
+        page.forEach(each -> engine.spaces.reader.reachUnlessDamaged(each.space(), each.head()));
         return page.stream()
                 .map(each -> new SpaceChange(
                         each.position(), each.space(), each.head().position() == 0))
                 .toList();
+    }
+
+    /** {@return the store, for a follower that reads its feed} */
+    @InternalApi
+    public Store store() {
+        return engine.spaces.openStore();
     }
 
     static int checkLimit(int limit) {

@@ -28,6 +28,7 @@ import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.store.MemoryFullException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.threads.Threads;
@@ -71,7 +72,7 @@ public final class LoadedSpaces {
         this.threads = threads;
         this.diagnostics = diagnostics;
         this.wiring = wiring;
-        losses = new Losses(settings.onLost(), threads.callbacks, diagnostics);
+        losses = new Losses(settings.onLost(), this::dropped, threads.callbacks, diagnostics);
         largeCopies = new LargeCopies(settings.memory());
         calls = new PendingCalls(threads.callbacks);
         cache = new Cache<>(
@@ -79,6 +80,13 @@ public final class LoadedSpaces {
                 new Loader());
         writer = new Writer(settings, leases, cache, diagnostics, this::refreshSoon);
         reader = new Reader(store, cache, writer, threads.readers, diagnostics);
+    }
+
+    /* A deletion is in the feed by itself. On a device, the feed tells other programs of commits. */
+    private void dropped(LostChangesException loss) {
+        if (loss.reason() == Reason.FENCED && !settings.isClient()) {
+            reader.droppedReads.add(loss.space());
+        }
     }
 
     private void refreshSoon(String space) {
@@ -370,7 +378,7 @@ public final class LoadedSpaces {
             Throwable cause = diagnostics.writeFailure();
             return cause != null
                     ? new StoreException("the memory is full of changes that the store has not confirmed", cause)
-                    : new IllegalStateException("the spaces that are in use or have listeners fill the "
+                    : new MemoryFullException("the spaces that are in use or have listeners fill the "
                             + settings.memory() + " bytes of memory: close listeners, or allow more with memory(...)");
         }
 

@@ -20,6 +20,7 @@ final class Losses {
     private static final Duration LEAST_WAIT = Duration.ofSeconds(10);
 
     private final Consumer<? super LostChangesException> onLost;
+    private final Consumer<LostChangesException> dropped;
     private final Executor callbacks;
     private final Diagnostics diagnostics;
     private final Set<Report> pending = ConcurrentHashMap.newKeySet();
@@ -27,8 +28,14 @@ final class Losses {
     /* The spaces that will store nothing more. Each reports its loss when its last user has left. */
     private final Set<LoadedSpace> ended = ConcurrentHashMap.newKeySet();
 
-    Losses(Consumer<? super LostChangesException> onLost, Executor callbacks, Diagnostics diagnostics) {
+    /** {@code dropped} hears of each loss before the application, and must not block. */
+    Losses(
+            Consumer<? super LostChangesException> onLost,
+            Consumer<LostChangesException> dropped,
+            Executor callbacks,
+            Diagnostics diagnostics) {
         this.onLost = onLost;
+        this.dropped = dropped;
         this.callbacks = callbacks;
         this.diagnostics = diagnostics;
     }
@@ -46,7 +53,10 @@ final class Losses {
         diagnostics.losses.increment();
         Report report = new Report(loss);
         pending.add(report);
-        return () -> callbacks.execute(report);
+        return () -> {
+            dropped.accept(loss);
+            callbacks.execute(report);
+        };
     }
 
     /** Reports the losses of the spaces that are still in use. */

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.log.LogRead;
@@ -24,12 +25,14 @@ public final class Reader {
     private final Cache<String, LoadedSpace> cache;
     private final Writer writer;
     private final Jobs jobs;
+    final DroppedReads droppedReads;
 
     Reader(Store store, Cache<String, LoadedSpace> cache, Writer writer, Executor readers, Diagnostics diagnostics) {
         this.store = store;
         isExclusive = store.isExclusive();
         this.cache = cache;
         this.writer = writer;
+        droppedReads = new DroppedReads(store, readers, diagnostics);
         jobs = new Jobs(
                 readers,
                 this::refreshAsRequested,
@@ -56,6 +59,7 @@ public final class Reader {
 
     /** Compares the heads of all loaded spaces, since hints may get lost. An exclusive store loses none, so only reads that have failed are repeated. */
     public void poll() {
+        droppedReads.retry();
         List<LoadedSpace> all = cache.values();
         if (isExclusive) {
             all.stream().filter(LoadedSpace::lacksKnownCommits).forEach(each -> request(each.name()));
@@ -79,6 +83,15 @@ public final class Reader {
         LoadedSpace loaded = cache.peek(space);
         if (loaded == null || !head.equals(loaded.head())) {
             refresh(space);
+        }
+    }
+
+    /** Like {@link #reach}, but a log that cannot be read is only reported, so that its space does not keep the caller from the others. */
+    public void reachUnlessDamaged(String space, Head head) {
+        try {
+            reach(space, head);
+        } catch (CorruptDataException damaged) {
+            request(space); // that read fails too, and logs why
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.platform.Clocks;
 import org.crdt4j.platform.Streams;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public final class MemoryStore implements Store {
     private final Map<Long, MemoryLease> pool = new LinkedHashMap<>();
     private final NavigableMap<Long, Changed> feed = new TreeMap<>();
     private final Map<String, Long> feedPositions = new HashMap<>();
+    private final Map<String, Long> feedMillis = new HashMap<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private long feedEnd;
 
@@ -118,6 +120,29 @@ public final class MemoryStore implements Store {
     @Override
     public synchronized List<Changed> feed(long after, int limit) {
         return feed.tailMap(after, false).values().stream().limit(limit).toList();
+    }
+
+    @InternalApi
+    @Override
+    public synchronized QuietFollower.Backlog backlog(String prefix, long after, long upTo) {
+        long now = clock.millis();
+        long count = 0;
+        long oldest = now;
+        for (Changed each : feed.subMap(after, false, upTo, true).values()) {
+            if (each.space().startsWith(prefix)) {
+                count++;
+                oldest = Math.min(oldest, feedMillis.getOrDefault(each.space(), now));
+            }
+        }
+        return new QuietFollower.Backlog(count, 0, Duration.ofMillis(now - oldest));
+    }
+
+    @InternalApi
+    @Override
+    public synchronized void reportAgain(String space) {
+        if (feedPositions.containsKey(space)) {
+            report(space, log(space).head());
+        }
     }
 
     @Override
@@ -234,6 +259,7 @@ public final class MemoryStore implements Store {
     }
 
     private void report(String space, Head head) {
+        feedMillis.put(space, clock.millis());
         Long earlier = feedPositions.put(space, ++feedEnd);
         if (earlier != null) {
             feed.remove(earlier);

@@ -125,6 +125,32 @@ public interface Store extends AutoCloseable {
     List<Changed> feed(long after, int limit);
 
     /**
+     * Returns how many spaces with a prefix are between two positions of the feed, and the longest time for which one of them is known to
+     * have been there. By default that time is zero.
+     *
+     * @param upTo the last position that counts; {@code Long.MAX_VALUE} includes all that is stored
+     */
+    @InternalApi
+    default QuietFollower.Backlog backlog(String prefix, long after, long upTo) {
+        int pageSize = 1_000;
+        long count = 0;
+        long position = after;
+        List<Changed> page;
+        do {
+            page = feed(position, pageSize);
+            for (Changed each : page) {
+                position = each.position();
+                count += position <= upTo && each.space().startsWith(prefix) ? 1 : 0;
+            }
+        } while (page.size() == pageSize && position < upTo);
+        return new QuietFollower.Backlog(count, 0, Duration.ZERO);
+    }
+
+    /** Moves a space to the end of the feed, if it is in the feed and the store can do that. */
+    @InternalApi
+    default void reportAgain(String space) {}
+
+    /**
      * Saves the state of a space in place of its snapshot, and deletes the changes up to it.
      *
      * @param head of the read from which the snapshot was made; the state has exactly the changes up to it

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Set;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesStats;
-import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.store.QuietFollower.Backlog;
+import org.crdt4j.spaces.store.Sampler;
 import org.crdt4j.yjs.endpoint.YEditors;
 
 /** Writes the figures of a server in the text format of Prometheus. Those of the spaces are named as in Spring Boot. Thread-safe. */
@@ -15,7 +16,7 @@ record Metrics(Spaces spaces, YEditors editors, Health health, List<Webhook> web
 
     String text() {
         StringBuilder out = new StringBuilder();
-        boolean isUp = health.isUp();
+        boolean isUp = health.wasUp();
         Set<String> documents = editors.openDocuments();
         add(out, "editors_healthy", "1 while the database answers and edits can be stored", isUp ? 1 : 0);
         add(out, "editors_documents", "Documents that are open", documents.size());
@@ -25,7 +26,7 @@ record Metrics(Spaces spaces, YEditors editors, Health health, List<Webhook> web
                 "Pages that have a document open",
                 documents.stream().mapToInt(editors::sessions).sum());
         addWebhooks(out);
-        if (isUp) {
+        if (editors.reportsChanges()) {
             addBacklog(out);
         }
         addSpaces(out, spaces.stats());
@@ -42,23 +43,26 @@ record Metrics(Spaces spaces, YEditors editors, Health health, List<Webhook> web
     }
 
     private void addBacklog(StringBuilder out) {
-        try {
-            editors.unreportedChanges().ifPresent(backlog -> {
-                add(
-                        out,
-                        "editors_changes_waiting",
-                        "Documents that wait for their webhook, at all servers",
-                        backlog.waiting());
-                add(out, "editors_changes_failing", "Documents whose last webhook has failed", backlog.failing());
-                add(
-                        out,
-                        "editors_changes_delay_seconds",
-                        "How long the oldest of them has waited",
-                        backlog.delay().toSeconds());
-            });
-        } catch (StoreException outage) {
-            // The other figures are wanted most when the database is away.
+        Sampler.Sample<Backlog> sample = editors.sampleUnreportedChanges().sample();
+        Backlog backlog = sample.value();
+        if (backlog != null) {
+            add(
+                    out,
+                    "editors_changes_waiting",
+                    "Documents that wait for their webhook, at all servers",
+                    backlog.waiting());
+            add(out, "editors_changes_failing", "Documents whose last webhook has failed", backlog.failing());
+            add(
+                    out,
+                    "editors_changes_delay_seconds",
+                    "How long the oldest of them has waited",
+                    backlog.delay().toSeconds());
         }
+        add(
+                out,
+                "editors_changes_age_seconds",
+                "How long ago these figures were fetched",
+                sample.age().toSeconds());
     }
 
     private static void addSpaces(StringBuilder out, SpacesStats stats) {

@@ -44,6 +44,9 @@ final class Routes implements HttpRoutes {
         this.secret = secret;
         health = new Health(spaces);
         metrics = new Metrics(spaces, editors, health, webhooks);
+        if (editors.reportsChanges()) {
+            editors.sampleUnreportedChanges().tryToFetch(); // so that the first request for metrics has figures
+        }
     }
 
     @Override

@@ -61,6 +61,7 @@ final class Webhook {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("version", changed.version());
         details.put("deleted", changed.isDeleted());
+        details.put("edited", changed.isEdited());
         details.put("authors", changed.authors());
         details.put("content", DocumentJson.fieldsOf(changed.content()));
         post(changed.name(), details, answer -> {

@@ -23,9 +23,7 @@ public class PageServer {
                     }
                 })
                 .onChanged(changed -> {
-                    if (changed.isDeleted()) {
-                        pages.remove(changed.name());
-                    } else {
+                    if (changed.isEdited()) {
                         pages.put(
                                 changed.name(),
                                 ProseMirrorJson.read(changed.content().xml("default")));

@@ -64,8 +64,10 @@ final class SpacesTest {
             ann.confirm(() -> ann.<String>set("cart").add("milk")).join();
             // snippet: spaces-changes
             for (SpaceChange change : spaces.changes(position, 100)) {
-                cartSizes.put(
-                        change.space(), spaces.space(change.space()).set("cart").size());
+                Space space = spaces.space(change.space());
+                Runnable copy =
+                        () -> cartSizes.put(space.name(), space.set("cart").size());
+                space.confirm(copy).join(); // fails if it has read a change that is dropped
                 position = change.position(); // store it with your index
             }
             // end

@@ -2,19 +2,25 @@
 package org.crdt4j.examples.snippets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.crdt4j.examples.serve.Page;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.server.YServer;
+import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -51,6 +57,78 @@ final class YjsHooksTest {
                 saved = calls.take();
             }
             assertTrue(saved.endsWith("[{\"type\":\"paragraph\"},{\"type\":\"horizontalRule\"}]}"), saved);
+        }
+    }
+
+    @Test
+    void row_isWrittenOnlyAfterAnEdit_andSurvivesDeletions(@TempDir Path folder) throws Exception {
+        Map<String, String> pages = new ConcurrentHashMap<>(Map.of("terms", page("Old"), "plans", page("Plans")));
+        List<String> calls = new CopyOnWriteArrayList<>();
+        Store store = JdbcStore.file(folder.resolve("documents.db"));
+        try (Spaces spaces = Spaces.builder("editors").store(store).open();
+                YServer server = PageServer.serve(spaces, 0, pages, calls::add)) {
+            Space terms = spaces.space("doc/terms");
+            new Page(server.port(), "/terms").close();
+            pages.put("terms", page("New"));
+            terms.confirm(() -> terms.counter("views").increment()).join();
+            Space plans = spaces.space("doc/plans");
+            plans.confirm(() -> plans.counter("views").increment()).join();
+            awaitCalls(server);
+            assertEquals(Map.of("terms", page("New"), "plans", page("Plans")), pages);
+
+            terms.delete();
+            awaitCalls(server);
+            new Page(server.port(), "/terms").close();
+            assertEquals(
+                    "<paragraph>New</paragraph>",
+                    server.document("terms").read(each -> each.xml("default").value()));
+            plans.confirm(() -> server.document("plans")
+                            .update(each -> each.xml("default").insertElement(1, "rule")))
+                    .join();
+            awaitCalls(server);
+
+            assertEquals(List.of("[] changed plans"), List.copyOf(Set.copyOf(calls)));
+            assertEquals(page("New"), pages.get("terms"));
+            assertTrue(pages.get("plans").matches(".*Plans.*rule.*"), pages.get("plans"));
+        }
+    }
+
+    @Test
+    void documentThatWasNeverEditedOrDeleted_causesNoCall(@TempDir Path folder) throws Exception {
+        Set<String> calls = ConcurrentHashMap.newKeySet();
+        Store store = JdbcStore.file(folder.resolve("documents.db"));
+        try (Spaces spaces = Spaces.builder("editors").store(store).open();
+                YServer server = YServer.builder(spaces)
+                        .quietPeriod(Duration.ZERO, Duration.ZERO)
+                        .firstContent((name, draft) -> draft.text("notes").insert(0, "Template"))
+                        .onChanged(changed ->
+                                calls.add(changed.name() + " " + changed.isDeleted() + " " + changed.isEdited()))
+                        .start()) {
+            new Page(server.port(), "/opened").close();
+            Space other = spaces.space("doc/unwritten");
+            other.confirm(() -> {
+                        other.counter("views").increment();
+                        spaces.space("doc/opened").counter("views").increment();
+                        server.document("deleted").delete();
+                        server.document("emptied")
+                                .update(each -> each.text("notes").delete(0, 8));
+                    })
+                    .join();
+            awaitCalls(server);
+
+            assertEquals(Set.of("deleted true false", "emptied false true"), calls);
+        }
+    }
+
+    private static String page(String text) {
+        return "{\"type\":\"doc\",\"content\":[{\"type\":\"paragraph\",\"content\":[{\"type\":\"text\",\"text\":\""
+                + text + "\"}]}]}";
+    }
+
+    private static void awaitCalls(YServer server) {
+        while (server.editors().unreportedChanges().orElseThrow().waiting() > 0) {
+            assertFalse(Thread.interrupted(), "calls are still waiting");
+            LockSupport.parkNanos(20_000_000);
         }
     }
 

@@ -5,14 +5,27 @@ import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.LongFunction;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.crdt4j.jdbc.FollowerTables.Waiting;
+import org.crdt4j.spaces.store.QuietFollower.Backlog;
+import org.crdt4j.spaces.store.Store;
 
-/** Fills a follower's table of waiting spaces from the feed, and decides when a space that has failed is tried again. Thread-safe. */
+/**
+ * Fills a follower's table of waiting spaces from the feed, and decides when a space that has failed is tried again. Thread-safe.
+ *
+ * <p>A space waits from the time of its change, which the store knows. But a new follower has not kept the spaces waiting that were changed
+ * before it existed. So the spaces of its first page wait from now. A follower collects the whole feed before it handles a space, and a page
+ * waits no longer than the spaces before it in the table, which carries that time on to the further pages at any process.
+ */
 final class FollowerQueue {
 
     /** How many spaces are read at once. */
     static final int PAGE = 500;
+
+    /* If spaces change faster than they are collected, the handler gets its turn after so many pages. */
+    private static final int MAX_PAGES_IN_A_ROW = 1_000;
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
@@ -28,31 +41,40 @@ final class FollowerQueue {
         }
     }
 
-    /** Writes the row of a space that has changed. */
+    /** Writes the row of a space that waits since a time of the database. */
     interface Entry {
-        void add(Session session, String space) throws SQLException;
+        void add(Session session, String space, long since) throws SQLException;
     }
 
-    /** A space in the feed. */
-    record Change(long position, String space) {}
+    /** How a step has ended. */
+    enum Progress {
+        DONE,
+
+        /** The step has more to do, or has to be repeated. */
+        AGAIN,
+
+        /** Another thread or process has the lock of the follower. */
+        BUSY
+    }
+
+    /** The spaces with the prefix up to a position of the feed. */
+    private record Page(List<String> spaces, long end, boolean isFull) {}
 
     private final String name;
     private final String prefix;
     private final FollowerTables tables;
     private final Steps steps;
-    private final LongFunction<List<Change>> feed;
+    private final Supplier<Store> store;
+    private final long created = System.nanoTime();
+    private final AtomicInteger pagesInARow = new AtomicInteger();
 
-    /**
-     * Registers the follower in the database.
-     *
-     * @param feed returns the page of the feed that follows a position
-     */
-    FollowerQueue(String name, String prefix, FollowerTables tables, Steps steps, LongFunction<List<Change>> feed) {
+    /** Registers the follower in the database. */
+    FollowerQueue(String name, String prefix, FollowerTables tables, Steps steps, Supplier<Store> store) {
         this.name = name;
         this.prefix = prefix;
         this.tables = tables;
         this.steps = steps;
-        this.feed = feed;
+        this.store = store;
         String stored = steps.write(session -> tables.register(session, prefix));
         if (!stored.equals(prefix)) {
             throw new IllegalStateException("the follower '" + name + "' has followed the prefix '" + stored
@@ -61,38 +83,84 @@ final class FollowerQueue {
     }
 
     SpaceFollower.Lag lag() {
-        long uncollected = namesIn(feed.apply(steps.read(tables::position))).size();
-        SpaceFollower.Lag lag = steps.read(tables::lag);
-        return new SpaceFollower.Lag(lag.waiting() + uncollected, lag.failing(), lag.delay());
-    }
-
-    /**
-     * Copies a page of the feed into the table, and returns whether the feed may have more. The feed is read outside the transaction, because
-     * reading it writes to the store.
-     */
-    boolean collect(boolean waitsForLock, Entry entry) {
-        long from = steps.read(tables::position);
-        List<Change> page = feed.apply(from);
-        if (page.isEmpty()) {
-            return false;
-        }
-        long to = page.get(page.size() - 1).position();
-        return steps.write(session -> {
-            boolean isLocked = tables.lock(session, waitsForLock);
-            if (isLocked && tables.advance(session, from, to)) {
-                for (String space : namesIn(page)) {
-                    entry.add(session, space);
+        record Stored(long position, SpaceFollower.Lag lag) {}
+        Stored stored = steps.read(session -> {
+            while (true) { // a page that is collected meanwhile would count twice
+                long position = tables.position(session);
+                SpaceFollower.Lag lag = tables.lag(session);
+                if (tables.position(session) == position) {
+                    return new Stored(position, lag);
                 }
             }
-            return isLocked && (page.size() == PAGE || tables.position(session) < to);
         });
+        Backlog rest = store.get().backlog(prefix, stored.position, Long.MAX_VALUE);
+        Duration delay = stored.lag.delay();
+        if (stored.lag.waiting() == 0) {
+            delay = stored.position == 0
+                    ? shorter(rest.delay(), Duration.ofNanos(System.nanoTime() - created))
+                    : rest.delay();
+        }
+        return new SpaceFollower.Lag(stored.lag.waiting() + rest.waiting(), stored.lag.failing(), delay);
     }
 
-    private List<String> namesIn(List<Change> page) {
-        return page.stream()
-                .map(Change::space)
-                .filter(space -> space.startsWith(prefix))
-                .toList();
+    /** Copies a page of the feed into the table. The store is asked outside the transaction, because it may need the same connection. */
+    Progress collect(Entry entry) {
+        long from = steps.read(tables::position);
+        Page page = pageAfter(from);
+        if (page.end == from) {
+            return Progress.DONE;
+        }
+        Duration waited = page.spaces.isEmpty() ? Duration.ZERO : waitOf(from, page);
+        Progress progress = steps.write(session -> {
+            if (!tables.lock(session)) {
+                return Progress.BUSY;
+            } else if (tables.advance(session, from, page.end)) {
+                long since = tables.timeBefore(session, waited);
+                for (String space : page.spaces) {
+                    entry.add(session, space, since);
+                }
+            }
+            return page.isFull || tables.position(session) < page.end ? Progress.AGAIN : Progress.DONE;
+        });
+        if (progress != Progress.AGAIN) {
+            pagesInARow.set(0);
+        }
+        return progress;
+    }
+
+    /** Returns whether so many pages have followed each other that the waiting spaces have to come first for once. */
+    boolean isFlooded() {
+        return pagesInARow.incrementAndGet() % MAX_PAGES_IN_A_ROW == 0;
+    }
+
+    /* A follower stays new until it has a space in its table. */
+    private Page pageAfter(long from) {
+        long end = from;
+        while (true) {
+            List<Store.Changed> feed = store.get().feed(end, PAGE);
+            end = feed.isEmpty() ? end : feed.get(feed.size() - 1).position();
+            List<String> spaces = feed.stream()
+                    .map(Store.Changed::space)
+                    .filter(space -> space.startsWith(prefix))
+                    .toList();
+            if (from != 0 || !spaces.isEmpty() || feed.size() < PAGE) {
+                return new Page(spaces, end, feed.size() == PAGE);
+            }
+        }
+    }
+
+    /* The feed is not quite in the order of time, so the first page of a backlog stands for all of it. */
+    private Duration waitOf(long from, Page page) {
+        Optional<Duration> longest = from == 0
+                ? Optional.of(Duration.ofNanos(System.nanoTime() - created))
+                : steps.read(tables::waitOfFirst);
+        long upTo = longest.isPresent() ? page.end : Long.MAX_VALUE;
+        Duration inFeed = store.get().backlog(prefix, from, upTo).delay();
+        return shorter(inFeed, longest.orElse(inFeed));
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
     }
 
     /**
@@ -102,7 +170,7 @@ final class FollowerQueue {
      */
     void retryLater(Waiting waiting, Throwable failure, Session.Work<Boolean> isOurs) {
         Duration doubled = FIRST_PAUSE.multipliedBy(1L << Math.min(waiting.failures(), Short.SIZE));
-        Duration pause = doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
+        Duration pause = shorter(doubled, LONGEST_PAUSE);
         Listeners.LOG.log(
                 waiting.failures() == 0 ? Level.WARNING : Level.DEBUG,
                 "The follower '" + name + "' has failed for the space '" + waiting.space()

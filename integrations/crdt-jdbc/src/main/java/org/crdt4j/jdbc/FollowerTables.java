@@ -10,8 +10,16 @@ import org.jspecify.annotations.Nullable;
 /** The rows of one follower: its position in the feed, and the spaces that wait for it. Each method runs in the caller's transaction. */
 final class FollowerTables {
 
-    /** A space that waits, and how often its handler has failed in a row. */
-    record Waiting(String space, int failures) {}
+    /**
+     * A space that waits, and how often its handler has failed in a row.
+     *
+     * @param key the name of the space {@linkplain StorableText#keyOf as the table has it}
+     */
+    record Waiting(String key, int failures) {
+        String space() {
+            return StorableText.spaceOf(key);
+        }
+    }
 
     /** A waiting space that one call has taken, and how often its row had been told of a change by then. */
     record Held(Waiting waiting, long holder, long changes) {}
@@ -23,10 +31,12 @@ final class FollowerTables {
 
     private final String name;
     private final boolean isPostgres;
+    private final boolean storesAllText;
     private final String now;
 
-    FollowerTables(String name, Database database) {
+    FollowerTables(String name, Database database, boolean storesAllText) {
         this.name = name;
+        this.storesAllText = storesAllText;
         isPostgres = database == Database.POSTGRESQL;
         now = isPostgres ? Postgres.NOW : Sqlite.NOW;
     }
@@ -36,17 +46,9 @@ final class FollowerTables {
         return !isPostgres;
     }
 
-    /** Prepares a transaction that has just begun. The timeout ends it if its process vanishes, which would otherwise keep the lock. */
-    void begin(Session session, Duration timeout) throws SQLException {
-        if (isPostgres) {
-            session.execute("set transaction isolation level read committed;"
-                    + " set local idle_in_transaction_session_timeout = " + timeout.toMillis());
-        }
-    }
-
     /** Returns the tables of followers in the named schema or on the search path, and creates them if they are missing. */
-    TableNames findOrCreate(Session session, @Nullable String schema) throws SQLException {
-        if (isPostgres) {
+    static TableNames findOrCreate(Session session, Database kind, @Nullable String schema) throws SQLException {
+        if (kind == Database.POSTGRESQL) {
             return SearchPath.of(session, schema).findOrCreate(session, SearchPath.Tables.FOLLOWERS);
         }
         SearchPath.checkUnnamed(schema);
@@ -60,12 +62,12 @@ final class FollowerTables {
                 .get(0);
     }
 
-    /** Takes the lock of the follower until the transaction ends. Returns false if another process has it and the caller does not wait. */
-    boolean lock(Session session, boolean waits) throws SQLException {
+    /** Takes the lock of the follower until the transaction ends. Returns false if another process has it. */
+    boolean lock(Session session) throws SQLException {
         if (!isPostgres) {
             return session.update("update crdt_follower set feed = feed where name = ?", name) == 1;
         }
-        String sql = "select 1 from crdt_follower where name = ? for update" + (waits ? "" : " skip locked");
+        String sql = "select 1 from crdt_follower where name = ? for update skip locked";
         return !session.query(sql, row -> true, name).isEmpty();
     }
 
@@ -80,19 +82,24 @@ final class FollowerTables {
         return session.update("update crdt_follower set feed = ? where name = ? and feed = ?", to, name, from) == 1;
     }
 
-    /** Lets a space that has changed wait for an attempt, which is due now. */
-    void changed(Session session, String space) throws SQLException {
-        String sql = INSERT + now + ", " + now + ", 0, null)"
+    /** Lets a space that has changed at some time wait for an attempt, which is due now. */
+    void changed(Session session, String space, long since) throws SQLException {
+        String sql = INSERT + "?, " + now + ", 0, null)"
                 + " on conflict (follower, space) do update set due = excluded.due where waiting.due > excluded.due";
-        session.update(sql, name, space);
+        session.update(sql, name, storesAllText ? space : StorableText.keyOf(session, space), since);
     }
 
     /** Lets a space that has changed wait until it is quiet. One that is failing keeps its pause, or each keystroke would end that. */
-    void changed(Session session, String space, Duration quiet, Duration longestWait) throws SQLException {
-        String sql = INSERT + now + ", " + now + " + ?, 0, null) on conflict (follower, space) do update"
+    void changed(Session session, String space, long since, Duration quiet, Duration longestWait) throws SQLException {
+        String sql = INSERT + "?, " + now + " + ?, 0, null) on conflict (follower, space) do update"
                 + " set changes = waiting.changes + 1, due = case when waiting.failures > 0 then waiting.due else "
                 + (isPostgres ? "least" : "min") + "(excluded.due, waiting.since + ?) end";
-        session.update(sql, name, space, quiet.toMillis(), longestWait.toMillis());
+        session.update(sql, name, space, since, quiet.toMillis(), longestWait.toMillis());
+    }
+
+    /** Returns the time of the database that lies some time back, in milliseconds. */
+    long timeBefore(Session session, Duration time) throws SQLException {
+        return session.query("select " + now, row -> row.getLong(1)).get(0) - time.toMillis();
     }
 
     /** Returns the spaces that are due and that no call holds, first those that have been due for longest. */
@@ -121,12 +128,12 @@ final class FollowerTables {
     /** Holds a space for longer. Returns false if another call has taken it. */
     boolean renew(Session session, Held held, Duration time) throws SQLException {
         String sql = "update crdt_follower_space set held_until = " + now + " + ?" + OF_HOLDER;
-        return session.update(sql, time.toMillis(), name, held.waiting.space, held.holder) == 1;
+        return session.update(sql, time.toMillis(), name, held.waiting.key, held.holder) == 1;
     }
 
     /** Ends a call that has succeeded. A space that has changed meanwhile waits again. */
     void handled(Session session, Held held, Duration quiet) throws SQLException {
-        String space = held.waiting.space;
+        String space = held.waiting.key;
         String delete = "delete from crdt_follower_space" + OF_HOLDER + " and changes = ?";
         session.update(delete, name, space, held.holder, held.changes);
         String again = "update crdt_follower_space set holder = 0, held_until = 0, failures = 0, failure = null,"
@@ -137,7 +144,7 @@ final class FollowerTables {
     /** Ends a call. Returns false if another call has taken its space. */
     boolean release(Session session, Held held) throws SQLException {
         String sql = "update crdt_follower_space set holder = 0, held_until = 0" + OF_HOLDER;
-        return session.update(sql, name, held.waiting.space, held.holder) == 1;
+        return session.update(sql, name, held.waiting.key, held.holder) == 1;
     }
 
     /** Returns the space whose attempt has been due for longest. */
@@ -151,7 +158,7 @@ final class FollowerTables {
     /** Returns whether a space still waits, and no other process has tried it in the meantime. */
     boolean isUnchanged(Session session, Waiting waiting) throws SQLException {
         String sql = "select 1 from crdt_follower_space where follower = ? and space = ? and failures = ?";
-        return !session.query(sql, row -> true, name, waiting.space, waiting.failures)
+        return !session.query(sql, row -> true, name, waiting.key, waiting.failures)
                 .isEmpty();
     }
 
@@ -162,8 +169,8 @@ final class FollowerTables {
         return session.query(sql, row -> new Waiting(row.getString(1), row.getInt(2)), name, after, limit);
     }
 
-    void handled(Session session, String space) throws SQLException {
-        session.update("delete from crdt_follower_space where follower = ? and space = ?", name, space);
+    void handled(Session session, Waiting waiting) throws SQLException {
+        session.update("delete from crdt_follower_space where follower = ? and space = ?", name, waiting.key);
     }
 
     void failed(Session session, Waiting waiting, Duration pause, String failure) throws SQLException {
@@ -173,10 +180,17 @@ final class FollowerTables {
                         + " on conflict (follower, space) do update"
                         + " set due = excluded.due, failures = excluded.failures, failure = excluded.failure",
                 name,
-                waiting.space,
+                waiting.key,
                 pause.toMillis(),
                 waiting.failures + 1,
-                text.replace('\0', ' '));
+                (storesAllText ? text : StorableText.escape(text)).replace('\0', ' '));
+    }
+
+    /** Returns how long the space that is due first has waited, if any space waits. */
+    Optional<Duration> waitOfFirst(Session session) throws SQLException {
+        String sql = "select " + now + " - since from crdt_follower_space where follower = ? order by due limit 1";
+        return session.query(sql, row -> Duration.ofMillis(Math.max(0, row.getLong(1))), name).stream()
+                .findFirst();
     }
 
     SpaceFollower.Lag lag(Session session) throws SQLException {

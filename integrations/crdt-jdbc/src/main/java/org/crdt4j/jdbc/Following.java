@@ -5,184 +5,253 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.crdt4j.jdbc.FollowerQueue.Progress;
 import org.crdt4j.jdbc.FollowerTables.Waiting;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.StoreException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a follower. One step copies a page of the feed into the table of waiting spaces; the other handles one waiting space. Each
  * is a transaction that holds the lock of the follower, so any process may take the next step, and one that is killed leaves nothing behind.
  * Thread-safe.
+ *
+ * <p>The spaces may need the same pool. So no step waits for the lock, a space is loaded before its transaction begins, and handlers leave a
+ * {@link SpareConnection}.
  */
 final class Following {
 
-    private static final int PAGE = FollowerQueue.PAGE;
+    /* After this time a follower with a backlog looks at the feed again, so that new changes get their place and their time. */
+    private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /* All other spaces wait while a handler waits for a locked row. It is better to try that space again later. */
+    private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
+
+    /* A store whose only free connection is listening needs more than a second to get that. */
+    private static final Duration COMMIT_WAIT = Duration.ofSeconds(2);
+    private static final Duration STORE_WAIT = Duration.ofSeconds(1);
+
+    private static final long BUSY_PAUSE_MILLIS = 10;
+    private static final SpareConnection SPARE = SpareConnection.OF_PROCESS;
 
     private final String name;
     private final Duration timeout;
     private final Spaces spaces;
-    private final SpaceFollower.Transactions transactions;
+    private final FollowerDatabase database;
     private final SpaceFollower.Handler handler;
     private final FollowerTables tables;
-    private final TableNames names;
     private final FollowerQueue queue;
 
     /** Registers the follower in the database. */
     Following(
             String name,
             String prefix,
-            @Nullable String schema,
             Duration timeout,
             Spaces spaces,
-            SpaceFollower.Transactions transactions,
+            FollowerDatabase database,
             SpaceFollower.Handler handler) {
         this.name = name;
         this.timeout = timeout;
         this.spaces = spaces;
-        this.transactions = transactions;
+        this.database = database;
         this.handler = handler;
-        tables = new FollowerTables(name, inTransaction(session -> Database.of(session.connection())));
-        names = inTransaction(session -> {
-            tables.begin(session, timeout);
-            return tables.findOrCreate(session, schema);
-        });
-        queue = new FollowerQueue(name, prefix, tables, this::step, this::feed);
+        tables = database.tables();
+        queue = new FollowerQueue(name, prefix, tables, database, spaces::store);
     }
 
-    /** Takes a few steps, and returns false if there is nothing to do or another process is working. */
+    /** Takes steps for a while, and returns false if there is nothing to do or another process is working. */
     boolean work(BooleanSupplier goesOn) {
-        boolean hasWorked = queue.collect(false, tables::changed);
-        for (int count = 0; count < PAGE && goesOn.getAsBoolean(); count++) {
-            Optional<Waiting> next = step(tables::next);
-            if (next.isEmpty() || !handle(next.orElseThrow(), false)) {
+        Progress collected = queue.collect(tables::changed);
+        if (collected == Progress.BUSY || (collected == Progress.AGAIN && !queue.isFlooded())) {
+            return collected == Progress.AGAIN;
+        }
+        long start = System.nanoTime();
+        while (goesOn.getAsBoolean()) {
+            Optional<Waiting> next = database.read(tables::next);
+            if (next.isEmpty() || handle(next.orElseThrow(), true) == Progress.BUSY) {
+                return false;
+            } else if (System.nanoTime() - start > ROUND_NANOS) {
                 break;
             }
-            hasWorked = true;
         }
-        return hasWorked;
+        return true;
     }
 
     /** Tries once each space that has changed so far, also one whose next attempt is not due. */
     void catchUp() {
-        boolean hasMore = true;
-        while (hasMore) {
-            hasMore = queue.collect(true, tables::changed);
-        }
-        List<Waiting> page = step(session -> tables.waitingAfter(session, "", PAGE));
+        complete(() -> queue.collect(tables::changed));
+        List<Waiting> page = database.read(session -> tables.waitingAfter(session, "", FollowerQueue.PAGE));
         while (!page.isEmpty()) {
-            page.forEach(waiting -> handle(waiting, true));
-            String last = page.get(page.size() - 1).space();
-            page = step(session -> tables.waitingAfter(session, last, PAGE));
+            page.forEach(waiting -> complete(() -> handle(waiting, false)));
+            String last = page.get(page.size() - 1).key();
+            page = database.read(session -> tables.waitingAfter(session, last, FollowerQueue.PAGE));
         }
+    }
+
+    /* Repeats a step until it is done. PostgreSQL takes the lock from a process that hangs after the timeout. */
+    private void complete(Supplier<Progress> step) {
+        long busySince = System.nanoTime();
+        for (Progress progress = step.get(); progress != Progress.DONE; progress = step.get()) {
+            if (progress == Progress.AGAIN) {
+                busySince = System.nanoTime();
+            } else if (System.nanoTime() - busySince > 2 * timeout.toNanos()) {
+                throw new StoreException("the follower '" + name + "' has waited too long for a running handler", null);
+            } else {
+                try {
+                    Thread.sleep(BUSY_PAUSE_MILLIS);
+                } catch (InterruptedException interruption) {
+                    throw interrupted(interruption);
+                }
+            }
+        }
+    }
+
+    private StoreException interrupted(InterruptedException interruption) {
+        Thread.currentThread().interrupt();
+        return new StoreException("the follower '" + name + "' was interrupted", interruption);
     }
 
     SpaceFollower.Lag lag() {
         return queue.lag();
     }
 
-    private List<FollowerQueue.Change> feed(long after) {
-        return spaces.changes(after, PAGE).stream()
-                .map(change -> new FollowerQueue.Change(change.position(), change.space()))
-                .toList();
-    }
-
-    /* Returns false if another process has the lock. A failure may come as late as the commit, so a second transaction records it. */
-    private boolean handle(Waiting waiting, boolean waitsForLock) {
-        Attempt attempt = new Attempt(waiting, waitsForLock);
+    /* A failure may come as late as the commit, so a second transaction records it. */
+    private Progress handle(Waiting waiting, boolean isInBackground) {
+        Optional<Long> position = database.read(session ->
+                tables.isUnchanged(session, waiting) ? Optional.of(tables.position(session)) : Optional.empty());
+        if (position.isEmpty()) {
+            return Progress.DONE;
+        }
+        Attempt attempt = new Attempt(waiting, position.orElseThrow(), isInBackground);
         try {
-            boolean isLocked = step(attempt);
-            await(attempt.stored);
-            return isLocked;
+            return attempt.run();
+        } catch (InterruptedException interruption) {
+            throw interrupted(interruption);
         } catch (RuntimeException | Error failure) {
-            if (!attempt.hasBegun) {
+            if (!attempt.isAtFault) {
                 throw failure;
             }
-            queue.retryLater(
-                    waiting, failure instanceof CompletionException ? causeOf(failure) : failure, session -> true);
-            return true;
+            Throwable cause =
+                    failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+            boolean wasInterrupted = Thread.interrupted(); // a pool would refuse a connection
+            try {
+                queue.retryLater(waiting, cause, session -> true);
+            } finally {
+                if (wasInterrupted && !isInBackground) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+            return Progress.DONE;
         }
-    }
-
-    private static Throwable causeOf(Throwable wrapper) {
-        return wrapper.getCause() == null ? wrapper : wrapper.getCause();
     }
 
     private void await(CompletableFuture<Void> stored) {
-        stored.copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+        stored.copy().orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).join();
+    }
+
+    private void askTheStore() {
+        List<String> unused = spaces.list("", "", 1);
     }
 
     /** One call of the handler, within the transaction that takes the space off the table. */
-    private final class Attempt implements Session.Work<Boolean> {
+    private final class Attempt {
         private final Waiting waiting;
-        private final boolean waitsForLock;
-        boolean hasBegun;
+        private final boolean isInBackground;
+
+        /** The position of the follower before the space was read. The space has all changes up to it. */
+        private final long position;
 
         /** Completes when the store has all that the handler has seen or written. */
-        CompletableFuture<Void> stored = CompletableFuture.completedFuture(null);
+        private CompletableFuture<Void> stored = CompletableFuture.completedFuture(null);
 
-        Attempt(Waiting waiting, boolean waitsForLock) {
+        private boolean hasEntered;
+
+        /** Whether a failure now counts as one of this space, and not as one of the follower's database. */
+        boolean isAtFault = true;
+
+        Attempt(Waiting waiting, long position, boolean isInBackground) {
             this.waiting = waiting;
-            this.waitsForLock = waitsForLock;
+            this.position = position;
+            this.isInBackground = isInBackground;
         }
 
-        @Override
-        public Boolean on(Session session) throws SQLException {
-            if (!tables.lock(session, waitsForLock)) {
-                return false;
-            } else if (!tables.isUnchanged(session, waiting)) {
-                return true;
+        Progress run() throws InterruptedException {
+            if (!SPARE.awaitRoom()) {
+                return isInBackground ? Progress.AGAIN : Progress.BUSY;
             }
-            hasBegun = true;
             Space space = spaces.space(waiting.space());
+            await(space.confirm(() -> {}));
             space.refresh();
+            checkWhole(space); // this loads it
+            isAtFault = false;
+            Progress progress;
+            try {
+                progress = database.write(session -> inTransaction(session, space));
+            } finally {
+                if (hasEntered) {
+                    SPARE.leave();
+                }
+            }
+            await(stored);
+            return progress;
+        }
+
+        private Progress inTransaction(Session session, Space space) throws SQLException {
+            hasEntered = hasEntered || SPARE.enter(Following.this::askTheStore);
+            if (!hasEntered) {
+                return Progress.AGAIN;
+            } else if (!tables.lock(session)) {
+                return Progress.BUSY;
+            } else if (!tables.isUnchanged(session, waiting)) {
+                return Progress.DONE;
+            } else if (tables.position(session) != position) {
+                return Progress.AGAIN; // the row may stand for a change that came after the space was read
+            }
+            isAtFault = true;
+            if (isInBackground) {
+                database.limitLockWaits(session, LOCK_WAIT);
+            }
             stored = space.confirm(() -> call(space, session.connection()));
             if (!tables.locksWholeDatabase()) { // otherwise the store may need this database to confirm
-                await(stored);
+                awaitCommitOfSpaces();
             }
-            tables.handled(session, waiting.space());
-            return true;
+            tables.handled(session, waiting);
+            return Progress.DONE;
+        }
+
+        /* The application may hold the other connections of the pool. The store then needs this one. */
+        private void awaitCommitOfSpaces() {
+            CompletableFuture<Void> shortWait = stored.copy();
+            shortWait
+                    .completeOnTimeout(null, COMMIT_WAIT.toNanos(), TimeUnit.NANOSECONDS)
+                    .join();
+            if (!stored.isDone() && !SpareConnection.answers(Following.this::askTheStore, STORE_WAIT)) {
+                throw new StoreException(
+                        "the store cannot confirm what the handler has read: it does not answer, or the pool has no second connection",
+                        null);
+            }
+            await(stored);
         }
 
         private void call(Space space, Connection connection) {
-            if (space.isBehind()) {
-                throw new IllegalStateException("the space has a stored change that this process cannot apply");
-            }
+            checkWhole(space);
             try {
                 handler.handle(space, connection);
             } catch (Exception failure) {
                 throw new CompletionException(failure);
             }
         }
-    }
 
-    private <R> R step(Session.Work<R> work) {
-        return inTransaction(session -> {
-            tables.begin(session, timeout);
-            return work.in(names).on(session);
-        });
-    }
-
-    private <R> R inTransaction(Session.Work<R> work) {
-        AtomicReference<R> result = new AtomicReference<>();
-        try {
-            transactions.run(connection -> {
-                try (Session session = new Session(connection)) {
-                    result.set(work.on(session));
-                }
-            });
-        } catch (SQLException failure) {
-            throw new StoreException(
-                    "the follower '" + name + "' cannot use its database: " + failure.getMessage(), failure);
+        private void checkWhole(Space space) {
+            if (space.isBehind()) {
+                throw new IllegalStateException("the space has a stored change that this process cannot apply");
+            }
         }
-        return Objects.requireNonNull(result.get(), "the transaction has not run its work");
     }
 }

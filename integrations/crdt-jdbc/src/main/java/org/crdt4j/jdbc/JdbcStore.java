@@ -188,6 +188,20 @@ public final class JdbcStore implements Store {
         });
     }
 
+    @InternalApi
+    @Override
+    public QuietFollower.Backlog backlog(String prefix, long after, long upTo) {
+        return call(
+                "read the feed",
+                ready -> ready.read(session -> Feed.backlog(session, ready.now(), prefix, after, upTo)));
+    }
+
+    @InternalApi
+    @Override
+    public void reportAgain(String space) {
+        call("write the feed", ready -> ready.transaction(session -> Feed.reportAgain(session, ready.now(), space)));
+    }
+
     @Override
     public boolean snapshot(String space, Head head, byte[] data) {
         Store.checkSpace(space);

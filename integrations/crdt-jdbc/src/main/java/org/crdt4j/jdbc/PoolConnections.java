@@ -24,7 +24,7 @@ final class PoolConnections implements Connections {
     private static final String READ_ONLY = "25006";
 
     /** How many connections are tried in search of the primary. This is the size of a usual pool. */
-    private static final int MAX_ATTEMPTS = 10;
+    static final int MAX_ATTEMPTS = 10;
 
     /** The buffer of a socket takes this much at once, so sending it cannot block. */
     private static final int BUFFERED_BYTES = 8 << 10;

@@ -2,8 +2,8 @@
 package org.crdt4j.jdbc;
 
 import java.lang.System.Logger.Level;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,8 +51,8 @@ final class QuietFollowing implements QuietFollower {
         this.plan = plan;
         this.handler = handler;
         this.steps = steps;
-        tables = new FollowerTables(plan.name(), kind);
-        queue = new FollowerQueue(plan.name(), plan.prefix(), tables, steps, after -> feed(store, after));
+        tables = new FollowerTables(plan.name(), kind, true);
+        queue = new FollowerQueue(plan.name(), plan.prefix(), tables, steps, () -> store);
         threads = Workers.unlimited("crdt4j-follower-" + plan.name());
     }
 
@@ -64,21 +64,16 @@ final class QuietFollowing implements QuietFollower {
         return follower;
     }
 
-    private static List<FollowerQueue.Change> feed(Store store, long after) {
-        return store.feed(after, FollowerQueue.PAGE).stream()
-                .map(change -> new FollowerQueue.Change(change.position(), change.space()))
-                .toList();
-    }
-
     private void follow() {
         boolean isFailing = false;
         while (!isClosed) {
             boolean hasMore = false;
             try {
                 renewHolds();
-                hasMore = queue.collect(
-                        false, (session, space) -> tables.changed(session, space, plan.quiet(), plan.longestWait()));
-                beginCalls();
+                hasMore = queue.collect(this::addRow) == FollowerQueue.Progress.AGAIN;
+                if (!hasMore || queue.isFlooded()) {
+                    beginCalls();
+                }
                 isFailing = false;
             } catch (RuntimeException | Error failure) {
                 Level level = isFailing || isClosed ? Level.DEBUG : Level.WARNING;
@@ -90,6 +85,10 @@ final class QuietFollowing implements QuietFollower {
                 pause();
             }
         }
+    }
+
+    private void addRow(Session session, String space, long since) throws SQLException {
+        tables.changed(session, space, since, plan.quiet(), plan.longestWait());
     }
 
     private void pause() {

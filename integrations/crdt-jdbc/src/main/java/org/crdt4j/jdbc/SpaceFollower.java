@@ -10,8 +10,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.Sampler;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,7 @@ public final class SpaceFollower implements AutoCloseable {
 
     private final String name;
     private final Following following;
+    private final Sampler<Lag> lags;
     private final Duration pollEvery;
     private final Duration timeout;
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -78,6 +81,7 @@ public final class SpaceFollower implements AutoCloseable {
         pollEvery = builder.pollEvery;
         timeout = builder.timeout;
         this.following = following;
+        lags = new Sampler<>(following::lag);
         thread = new Thread(null, this::follow, "crdt4j-follower-" + name, 0, false);
         thread.setDaemon(true);
     }
@@ -115,7 +119,13 @@ public final class SpaceFollower implements AutoCloseable {
      * @throws org.crdt4j.spaces.store.StoreException if a database does not answer
      */
     public Lag lag() {
-        return following.lag();
+        return lags.fetch();
+    }
+
+    /** {@return the results of {@link #lag}, for meters that must not wait} The caller starts and closes the sampler. */
+    @InternalApi
+    public Sampler<Lag> lags() {
+        return lags;
     }
 
     /**
@@ -215,7 +225,8 @@ public final class SpaceFollower implements AutoCloseable {
 
         /**
          * Sets how long a handler may run without a statement, or wait for one. PostgreSQL then ends the transaction, so that a process that
-         * hangs or is cut off does not stop the others. The default is one minute.
+         * hangs or is cut off does not stop the others. The default is one minute. In the background, a statement waits for a lock for
+         * only a second, since all other spaces wait with it; its space is then tried again later.
          */
         public Builder timeout(Duration value) {
             timeout = check("timeout", value);
@@ -238,8 +249,9 @@ public final class SpaceFollower implements AutoCloseable {
          */
         public SpaceFollower start(Handler handler) {
             Objects.requireNonNull(handler, "handler");
-            SpaceFollower follower = new SpaceFollower(
-                    this, new Following(name, prefix, schema, timeout, spaces, transactions.apply(timeout), handler));
+            FollowerDatabase database = new FollowerDatabase(name, schema, timeout, transactions.apply(timeout));
+            SpaceFollower follower =
+                    new SpaceFollower(this, new Following(name, prefix, timeout, spaces, database, handler));
             follower.thread.start();
             return follower;
         }

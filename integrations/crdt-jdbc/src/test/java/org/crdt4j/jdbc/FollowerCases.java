@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,13 +11,22 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.jdbc.SpaceFollower.Lag;
+import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.SpaceChange;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.FencedException;
+import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -202,5 +213,118 @@ abstract class FollowerCases {
                 IllegalStateException.class, () -> follower(spaces).prefix("").start(FollowerCases::copy));
 
         assertTrue(refusal.getMessage().contains("give it a new name"), refusal.getMessage());
+    }
+
+    @Test
+    void lag_countsAllPagesOfTheFeed_andTimesThemFromTheirChanges() throws Exception {
+        SpaceFollower follower = start(FollowerCases::copy);
+        add("user/ann", "milk");
+        follower.catchUp();
+        storeMany("user/", 1_200);
+        storeMany("team/", 10);
+        execute("update crdt_space set millis = millis - 7200000");
+        execute("update crdt_store set epoch = epoch - 86400000000"); // the tables are a day old
+        execute("update crdt_follower set feed = feed - 86400000000");
+
+        Lag inTheFeed = follower.lag();
+        assertEquals(1_200, inTheFeed.waiting());
+        assertEquals(2, inTheFeed.delay().toHours());
+
+        Lag inTheTable = lagDuringTheFirstCall();
+        assertEquals(1_200, inTheTable.waiting());
+        assertEquals(2, inTheTable.delay().toHours());
+    }
+
+    @Test
+    void lagOfANewFollower_beginsAtItsStart() throws Exception {
+        storeMany("team/", 600);
+        storeMany("user/", 1_200);
+        execute("update crdt_space set millis = millis - 7200000");
+        execute("update crdt_store set epoch = epoch - 86400000000");
+
+        Lag lag = lagDuringTheFirstCall();
+
+        assertEquals(1_200, lag.waiting());
+        assertEquals(0, lag.delay().toHours());
+    }
+
+    private Lag lagDuringTheFirstCall() throws InterruptedException {
+        CountDownLatch isCalled = new CountDownLatch(1);
+        CountDownLatch gate = new CountDownLatch(1);
+        try (SpaceFollower follower = follower(spaces).start((space, connection) -> {
+            isCalled.countDown();
+            gate.await();
+        })) {
+            try {
+                isCalled.await();
+                return follower.lag();
+            } finally {
+                gate.countDown();
+            }
+        }
+    }
+
+    /** Stores the change of one real space under many names. */
+    private void storeMany(String prefix, int count) throws FencedException {
+        add("sample", "milk");
+        Store store = spaces.store();
+        List<Store.Change> change = List.of(
+                new Store.Change("", store.read("sample", 0).entries().get(0).data()));
+        Store.Lease lease = store.lease(Fixtures.LONG);
+        lease.append(IntStream.range(0, count)
+                .mapToObj(number -> new Store.Append(prefix + number, 0, change))
+                .toList());
+        lease.release();
+    }
+
+    @Test
+    void damagedSpace_failsAlone_alsoIfItIsLoaded() throws FencedException {
+        SpaceFollower follower = start(FollowerCases::copy);
+        add("user/ann", "milk");
+        Fixtures.write(spaces.store().lease(Fixtures.LONG), "user/ann", "no entry of any release");
+        add("user/bob", "milk");
+
+        assertEquals(1, follower.catchUp().failing());
+        assertEquals(List.of("user/bob=1"), view());
+        assertEquals(
+                Set.of("user/ann", "user/bob"),
+                Set.copyOf(spaces.changes(0, 9).stream().map(SpaceChange::space).toList()));
+        assertThrows(CorruptDataException.class, spaces.space("user/ann")::refresh);
+    }
+
+    @Test
+    void handlerThatLeavesAnInterrupt_failsOnlyItsSpace() {
+        add("user/ann", "milk");
+        add("user/bob", "milk");
+        fixtures.closing(follower(spaces).pollEvery(Duration.ofMillis(20)).start((space, connection) -> {
+            if (space.name().equals("user/ann")) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedException();
+            }
+            copy(space, connection);
+        }));
+
+        Fixtures.await("the other space is handled", () -> view().equals(List.of("user/bob=1")));
+    }
+
+    @Test
+    void feed_reportsASpaceAgain_whoseChangesWereDropped() {
+        add("user/ann", "milk");
+        long position = spaces.changes(0, 9).get(0).position();
+        Space ann = spaces.space("user/ann");
+
+        CompletionException dropped = assertThrows(
+                CompletionException.class,
+                () -> ann.confirm(() -> ann.update(transaction -> {
+                            transaction.<String>set("cart").add("tea");
+                            assertDoesNotThrow(
+                                    () -> execute("update crdt_identity set life = life + 1, beat = beat + 10"));
+                        }))
+                        .join());
+
+        assertInstanceOf(LostChangesException.class, dropped.getCause());
+        Fixtures.await(
+                "the space is reported", () -> !spaces.changes(position, 9).isEmpty());
+        assertEquals(Set.of("milk"), ann.set("cart").snapshot());
     }
 }

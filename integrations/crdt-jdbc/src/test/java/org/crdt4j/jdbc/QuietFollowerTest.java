@@ -163,15 +163,16 @@ final class QuietFollowerTest {
             Fixtures.assumePostgres();
             url = PostgresCluster.shared().newSchema();
         }
-        FollowerTables tables = new FollowerTables("copies", kind);
+        FollowerTables tables = new FollowerTables("copies", kind, true);
         try (Connection connection = DriverManager.getConnection(url);
                 Session session = new Session(connection)) {
-            tables.findOrCreate(session, null);
-            tables.changed(session, "doc/notes", Duration.ZERO, DAY);
+            FollowerTables.findOrCreate(session, kind, null);
+            long now = tables.timeBefore(session, Duration.ZERO);
+            tables.changed(session, "doc/notes", now, Duration.ZERO, DAY);
             assertEquals(List.of("doc/notes"), tables.free(session, 1));
-            tables.changed(session, "doc/notes", DAY, DAY);
+            tables.changed(session, "doc/notes", now, DAY, DAY);
             assertEquals(List.of(), tables.free(session, 1));
-            tables.changed(session, "doc/notes", DAY, Duration.ZERO);
+            tables.changed(session, "doc/notes", now, DAY, Duration.ZERO);
             assertEquals(List.of("doc/notes"), tables.free(session, 1));
         }
     }

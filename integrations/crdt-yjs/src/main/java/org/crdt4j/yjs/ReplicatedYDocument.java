@@ -3,6 +3,7 @@ package org.crdt4j.yjs;
 
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.annotation.InternalApi;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedYDocument {
 
+    /* A deletion, or content that another process is just storing, can leave a document unwritten after it has asked for its content. */
+    private static final int REQUESTS_FOR_CONTENT = 3;
+
     private final ReplicatedOperations<OperationDocument, Encoded, YChange> operations;
 
     private final int steps;
@@ -33,6 +37,9 @@ public final class ReplicatedYDocument {
     /* the generation to which this handle is limited, if any */
     private final OptionalLong generation;
 
+    /* gives a document that was never written its content, and returns false if there is none */
+    private final @Nullable BooleanSupplier firstContent;
+
     /* thrown if there is no operation to return */
     private static final class Unchanged extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -42,12 +49,23 @@ public final class ReplicatedYDocument {
         }
     }
 
+    /* thrown if an edit has to wait for the first content */
+    private static final class Unwritten extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Unwritten() {
+            super("the document was never written", null, false, false);
+        }
+    }
+
     private ReplicatedYDocument(
             ReplicatedOperations<OperationDocument, Encoded, YChange> operations,
             ReplicaObjects owner,
             int steps,
             boolean isKeeping,
-            OptionalLong generation) {
+            OptionalLong generation,
+            @Nullable BooleanSupplier firstContent) {
+        this.firstContent = firstContent;
         this.owner = owner;
         this.generation = generation;
         this.operations = operations;
@@ -72,7 +90,7 @@ public final class ReplicatedYDocument {
      */
     public static ReplicatedYDocument of(ReplicaObjects replica, String name) {
         return new ReplicatedYDocument(
-                replica.operations(name, OperationDocument.TYPE), replica, 0, false, OptionalLong.empty());
+                replica.operations(name, OperationDocument.TYPE), replica, 0, false, OptionalLong.empty(), null);
     }
 
     /**
@@ -86,7 +104,7 @@ public final class ReplicatedYDocument {
         if (newSteps < 1) {
             throw new IllegalArgumentException("steps must be positive: " + newSteps);
         }
-        return new ReplicatedYDocument(operations, owner, newSteps, isKeeping, generation);
+        return new ReplicatedYDocument(operations, owner, newSteps, isKeeping, generation, firstContent);
     }
 
     /**
@@ -96,7 +114,7 @@ public final class ReplicatedYDocument {
      * @return a handle of the same document
      */
     public ReplicatedYDocument keepingDeleted() {
-        return new ReplicatedYDocument(operations, owner, steps, true, generation);
+        return new ReplicatedYDocument(operations, owner, steps, true, generation, firstContent);
     }
 
     /**
@@ -106,7 +124,24 @@ public final class ReplicatedYDocument {
      * @return a handle of the same document
      */
     public ReplicatedYDocument untilDeleted() {
-        return new ReplicatedYDocument(operations, owner, steps, isKeeping, OptionalLong.of(generation()));
+        return new ReplicatedYDocument(
+                operations, owner, steps, isKeeping, OptionalLong.of(generation()), firstContent);
+    }
+
+    /**
+     * Returns a handle that lets a document which was never written get its content before an edit.
+     *
+     * @param source stores the content, and returns false if there is none. It runs on the thread of the edit, without a lock
+     */
+    @InternalApi
+    public ReplicatedYDocument startingWith(BooleanSupplier source) {
+        return new ReplicatedYDocument(operations, owner, steps, isKeeping, generation, source);
+    }
+
+    /** {@return whether the present document has a change other than its first content} */
+    @InternalApi
+    public boolean isEdited() {
+        return operations.isEdited();
     }
 
     /**
@@ -215,6 +250,25 @@ public final class ReplicatedYDocument {
     }
 
     private boolean make(Function<OperationDocument, @Nullable Encoded> prepare) {
+        BooleanSupplier source = firstContent;
+        for (int request = 0; source != null && request < REQUESTS_FOR_CONTENT; request++) {
+            try {
+                return makeNow(document -> {
+                    if (operations.generation() == 0 && document.document().stateVector().length <= 1) {
+                        throw new Unwritten();
+                    }
+                    return prepare.apply(document);
+                });
+            } catch (Unwritten unwritten) {
+                if (!source.getAsBoolean()) {
+                    break;
+                }
+            }
+        }
+        return makeNow(prepare);
+    }
+
+    private boolean makeNow(Function<OperationDocument, @Nullable Encoded> prepare) {
         try {
             operations.update(document -> {
                 checkGeneration();

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToDoubleFunction;
 import org.crdt4j.jdbc.SpaceFollower;
 
-/** The lag of each follower as meters {@code crdt4j.follower.*}. */
+/** The lag of each follower as meters {@code crdt4j.follower.*}. They never wait for the database. */
 record FollowerMeters(SpaceFollowers followers) implements MeterBinder {
 
     @Override
@@ -20,6 +20,14 @@ record FollowerMeters(SpaceFollowers followers) implements MeterBinder {
             gauge(follower, "delay", "How long the oldest space has waited", FollowerMeters::delaySeconds)
                     .baseUnit("seconds")
                     .register(registry);
+            Gauge.builder(
+                            "crdt4j.follower.age",
+                            follower,
+                            each -> each.lags().sample().age().toMillis() / 1_000.0)
+                    .tag("follower", follower.name())
+                    .description("How long ago the other figures of the follower were fetched")
+                    .baseUnit("seconds")
+                    .register(registry);
         });
     }
 
@@ -29,7 +37,10 @@ record FollowerMeters(SpaceFollowers followers) implements MeterBinder {
 
     private static Gauge.Builder<SpaceFollower> gauge(
             SpaceFollower follower, String name, String description, ToDoubleFunction<SpaceFollower.Lag> figure) {
-        return Gauge.builder("crdt4j.follower." + name, follower, each -> figure.applyAsDouble(each.lag()))
+        return Gauge.builder(
+                        "crdt4j.follower." + name,
+                        follower,
+                        each -> each.lags().sample().figure(figure))
                 .tag("follower", follower.name())
                 .description(description);
     }

@@ -3,6 +3,7 @@ package org.crdt4j.spring;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.crdt4j.jdbc.SpaceFollower;
 import org.crdt4j.net.node.GossipNode;
@@ -10,7 +11,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaStats;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesStats;
-import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.store.Sampler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,22 +43,26 @@ record HealthReport(boolean isUp, Map<String, Object> details) {
         return new HealthReport(failure.isEmpty(), details);
     }
 
-    /** Down while a follower cannot reach its database, or a space has waited for it for minutes. */
+    /** Down while a follower cannot reach its database, or a space has waited for it for minutes. It uses the last figures. */
     static HealthReport of(SpaceFollowers followers) {
         boolean isUp = true;
         Map<String, Object> details = new LinkedHashMap<>();
         for (SpaceFollower follower : followers.started()) {
-            try {
-                SpaceFollower.Lag lag = follower.lag();
-                long seconds = lag.delay().toSeconds();
-                isUp &= seconds <= MAX_FOLLOWER_DELAY_SECONDS;
-                details.put(
-                        follower.name(),
-                        Map.of("waiting", lag.waiting(), "failing", lag.failing(), "delaySeconds", seconds));
-            } catch (StoreException failure) {
-                isUp = false;
-                details.put(follower.name(), Map.of("error", String.valueOf(failure.getMessage())));
+            Sampler.Sample<SpaceFollower.Lag> sample = follower.lags().sample();
+            SpaceFollower.Lag lag = sample.value();
+            Map<String, Object> figures = new LinkedHashMap<>();
+            isUp &= sample.isCurrent();
+            if (lag != null) {
+                isUp &= lag.delay().toSeconds() <= MAX_FOLLOWER_DELAY_SECONDS;
+                figures.put("waiting", lag.waiting());
+                figures.put("failing", lag.failing());
+                figures.put("delaySeconds", lag.delay().toSeconds());
             }
+            figures.put("ageSeconds", sample.age().toSeconds());
+            if (!sample.isCurrent()) {
+                figures.put("error", Objects.requireNonNullElse(sample.failure(), "the database does not answer"));
+            }
+            details.put(follower.name(), figures);
         }
         return new HealthReport(isUp, details);
     }

@@ -52,6 +52,8 @@ public final class SpaceFollowers implements AutoCloseable {
         }
         settings.accept(builder);
         SpaceFollower follower = builder.start((space, connection) -> handler.accept(space));
+        follower.lags().tryToFetch(); // so that health and meters have figures from the start
+        follower.lags().start();
         started.add(follower);
         observers.forEach(observer -> observer.accept(follower));
         return follower;
@@ -70,6 +72,7 @@ public final class SpaceFollowers implements AutoCloseable {
     /** Closes all followers. */
     @Override
     public void close() {
+        started.forEach(follower -> follower.lags().close());
         started.forEach(SpaceFollower::close);
     }
 }

@@ -32,18 +32,21 @@ final class ServerNode extends Node {
     private final FeedReader feed = new FeedReader();
     private Spaces spaces;
     private SpaceEndpoint endpoint;
+    private FollowedTable table;
     private final SocketServer sockets;
 
     ServerNode(String name, String poolUrl, String directUrl, Setup setup) {
         super(name, setup);
         rules = new AccessRules(setup.folder());
         pool.setJdbcUrl(poolUrl);
-        pool.setMaximumPoolSize(5);
+        pool.setMaximumPoolSize(name.startsWith("server1") ? 2 : 5); // two is the least that the manual allows
         pool.setConnectionTimeout(SHORT_WAIT.toMillis());
         pool.setValidationTimeout(1_000);
         pool.setInitializationFailTimeout(-1);
         Waits.until("the spaces open", () -> Reports.attempt("opening", () -> spaces = open(directUrl)));
         Waits.until("the endpoint opens", () -> Reports.attempt("opening", () -> endpoint = openEndpoint()));
+        Waits.until(
+                "the follower starts", () -> Reports.attempt("opening", () -> table = new FollowedTable(spaces, pool)));
         sockets = SocketServer.builder().port(0).endpoint("/spaces", endpoint).start();
     }
 
@@ -110,7 +113,9 @@ final class ServerNode extends Node {
     @Override
     Optional<String> unsettled(SpaceName space, Content content) {
         feed.read(spaces);
-        return spaces.stats().isStoring() ? feed.missed(space, content) : Optional.of("is not storing");
+        return spaces.stats().isStoring()
+                ? feed.missed(space, content).or(() -> table.difference(space, content))
+                : Optional.of("is not storing");
     }
 
     @Override
@@ -142,6 +147,7 @@ final class ServerNode extends Node {
     void close() {
         sockets.close();
         endpoint.close();
+        table.close();
         spaces.close();
     }
 }

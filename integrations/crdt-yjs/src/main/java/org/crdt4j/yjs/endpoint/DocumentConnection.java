@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.store.MemoryFullException;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.crdt4j.yjs.wire.ByteInput;
@@ -172,6 +173,9 @@ final class DocumentConnection implements YConnection {
         } catch (StoreException outage) { // every browser repeats this every few seconds
             YSession.LOGGER.log(Level.WARNING, () -> "the document '" + document + "' cannot be loaded now: " + outage);
             close(YSession.FAILED, "the store does not answer");
+        } catch (MemoryFullException full) {
+            YSession.LOGGER.log(Level.WARNING, () -> "the document '" + document + "' cannot be loaded now: " + full);
+            close(YSession.FAILED, "the server has no memory for this document now");
         } catch (RuntimeException failure) {
             YSession.LOGGER.log(Level.ERROR, "opening the document '" + document + "' failed", failure);
             close(YSession.FAILED, "the server failed");

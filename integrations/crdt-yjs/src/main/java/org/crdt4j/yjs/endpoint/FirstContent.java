@@ -3,6 +3,8 @@ package org.crdt4j.yjs.endpoint;
 
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,6 +28,9 @@ final class FirstContent {
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    private record Call(Thread thread, String document) {}
+
+    private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final BiConsumer<? super String, ? super YDocument> hook;
     private final Rooms rooms;
     private final Executor threads;
@@ -46,6 +51,45 @@ final class FirstContent {
         Request request = new Request(name, space, seat);
         request.resume();
         return request;
+    }
+
+    /**
+     * Gives a document its content on the calling thread, before an edit of Java code. What the hook throws reaches that code.
+     *
+     * @return false if there is no content, or if the hook itself is editing the document
+     */
+    boolean fill(String name, Space space) {
+        byte[] content = calls.contains(new Call(Thread.currentThread(), name)) ? null : askTheApplication(name);
+        if (content != null) {
+            store(space, content);
+        }
+        return content != null;
+    }
+
+    private static void store(Space space, byte[] content) {
+        space.initialize(tx -> ReplicatedYDocument.of(tx, SpaceBackend.OBJECT).apply(content));
+    }
+
+    /* Returns null if the hook has written nothing. */
+    private byte @Nullable [] askTheApplication(String name) {
+        YDocument draft = new YDocument();
+        if (rooms.isKeepingDeleted) {
+            draft.keepDeleted();
+        }
+        byte[] empty = draft.encode();
+        Call call = new Call(Thread.currentThread(), name);
+        calls.add(call);
+        try {
+            ApplicationCode.run(() -> hook.accept(name, draft));
+        } finally {
+            calls.remove(call);
+        }
+        byte[] content = draft.encode();
+        if (content.length > rooms.limits.documentBytes()) {
+            throw new LimitExceededException("the content has " + content.length
+                    + " bytes, but the limit for a document is " + rooms.limits.documentBytes());
+        }
+        return Arrays.equals(content, empty) ? null : content;
     }
 
     /** The first content of one room. */
@@ -92,11 +136,10 @@ final class FirstContent {
 
         private void attempt() {
             try {
-                byte[] content = askTheApplication();
+                byte[] content = askTheApplication(name);
                 if (!seat.isOver()) { // a late answer must not bring back a document that was deleted meanwhile
                     if (content != null) {
-                        space.initialize(tx ->
-                                ReplicatedYDocument.of(tx, SpaceBackend.OBJECT).apply(content));
+                        store(space, content);
                     }
                     isDone = true;
                 }
@@ -114,22 +157,6 @@ final class FirstContent {
             if (room != null && isDone) {
                 boolean unused = room.resume();
             }
-        }
-
-        /* Returns null if the hook has written nothing. */
-        private byte @Nullable [] askTheApplication() {
-            YDocument draft = new YDocument();
-            if (rooms.isKeepingDeleted) {
-                draft.keepDeleted();
-            }
-            byte[] empty = draft.encode();
-            ApplicationCode.run(() -> hook.accept(name, draft));
-            byte[] content = draft.encode();
-            if (content.length > rooms.limits.documentBytes()) {
-                throw new LimitExceededException("the content has " + content.length
-                        + " bytes, but the limit for a document is " + rooms.limits.documentBytes());
-            }
-            return Arrays.equals(content, empty) ? null : content;
         }
     }
 }

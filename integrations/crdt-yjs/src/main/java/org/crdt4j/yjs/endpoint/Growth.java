@@ -20,6 +20,15 @@ final class Growth {
     /* While the memory of all documents is used up, deletions may add this much by splitting items. That is enough for 1,500 keystrokes. */
     private static final int HEAP_FOR_MAKING_ROOM = 256 << 10;
 
+    /** Whether an update is taken, or what it lacks. */
+    enum Verdict {
+        ADMITTED,
+        DOCUMENT_IS_FULL,
+
+        /** The memory that all documents share is used up. That may pass without a change of this document. */
+        NO_MEMORY
+    }
+
     private record Measurement(int encoded, long heap) {}
 
     private final ReplicatedYDocument document;
@@ -58,21 +67,24 @@ final class Growth {
      * Returns whether the document has room for an update. A full document still takes deletions, so that users can make room. The caller has
      * taken the {@link WorkingMemory}, since this may decode the update.
      */
-    boolean admits(byte[] update, UpdateSize size) {
+    Verdict judge(byte[] update, UpdateSize size) {
         int writers = new ByteInput(update).size();
         if (writers > MAX_WRITERS && isNews(update)) {
             throw new LimitExceededException("an update has edits of more than " + MAX_WRITERS + " clients");
         }
         if (size.growth() == 0) {
-            return true;
+            return Verdict.ADMITTED;
         } else if (!hasMemory.getAsBoolean()) {
-            return writers > 0 ? !isNews(update) : admitsWithoutMemory(sizeInTheDocument(update));
+            boolean isAdmitted = writers > 0 ? !isNews(update) : admitsWithoutMemory(sizeInTheDocument(update));
+            return isAdmitted ? Verdict.ADMITTED : Verdict.NO_MEMORY;
         }
         heapWithoutMemory.set(0);
         long fillable = limits.fillableHeapBytes();
         boolean fitsEncoded = allowance.addAndGet(-update.length) >= 0 || writers == 0;
         boolean fitsHeap = fits(heap.getAndAdd(size.growth()), size, fillable + fillable / TOLERANCE);
-        return (fitsEncoded && fitsHeap) || admitsWhenMeasured(update, writers > 0);
+        return (fitsEncoded && fitsHeap) || admitsWhenMeasured(update, writers > 0)
+                ? Verdict.ADMITTED
+                : Verdict.DOCUMENT_IS_FULL;
     }
 
     private boolean isNews(byte[] update) {

@@ -4,14 +4,18 @@ package org.crdt4j.yjs.endpoint;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.Seats;
+import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.yjs.ReplicatedYDocument;
@@ -27,6 +31,14 @@ final class SpaceSource implements DocumentSource {
 
     /* A signal has to name a space, also if it is about many. */
     private static final String ALL_DOCUMENTS = "editors";
+
+    /**
+     * What is stored of a document at one moment.
+     *
+     * @param update empty if the document has no content
+     * @param followsDeletion whether a document of this name or its space was ever deleted
+     */
+    private record Stored(Optional<byte[]> update, boolean isEdited, boolean followsDeletion) {}
 
     private final Spaces spaces;
     private final String prefix;
@@ -72,24 +84,43 @@ final class SpaceSource implements DocumentSource {
         if (!name.isEmpty()) {
             long version = ((long) changed.head().generation() << Integer.SIZE)
                     + changed.head().position();
-            copies.read(name, copy -> {
-                hook.accept(new YChangedDocument(name, version, copy, changed.authors()));
+            AtomicReference<Stored> last = new AtomicReference<>();
+            Supplier<Optional<byte[]>> update = () -> {
+                Stored stored = read(name);
+                last.set(stored);
+                return stored.update;
+            };
+            copies.read(update, copy -> {
+                Stored stored = Objects.requireNonNull(last.get());
+                if (stored.isEdited || stored.followsDeletion) { // otherwise the application has all that there is
+                    hook.accept(new YChangedDocument(name, version, copy, stored.isEdited, changed.authors()));
+                }
                 return true;
             });
         }
     }
 
-    /* Nobody may see an edit that is dropped later, so this waits for the commit of what it has read. */
     @Override
     public Optional<byte[]> stored(String name) {
+        return read(name).update;
+    }
+
+    /* The application must not see an edit that is dropped later, so this waits for the commit of what it has read. */
+    private Stored read(String name) {
         try (Seats.Seat seat = seats.take(prefix + name)) {
             if (!seat.isWhole()) {
                 throw new CorruptDataException("the document has a stored change that this process cannot apply");
             }
-            Optional<byte[]> update =
-                    ReplicatedYDocument.of(seat.replica(), SpaceBackend.OBJECT).read(DocumentSource::encodeIfWritten);
+            ReplicatedYDocument document = ReplicatedYDocument.of(seat.replica(), SpaceBackend.OBJECT);
+            Stored stored = document.read(content -> {
+                Optional<byte[]> update = DocumentSource.encodeIfWritten(content);
+                return new Stored(
+                        update,
+                        update.isPresent() && document.isEdited(),
+                        seat.generation() > 0 || document.generation() > 0);
+            });
             seat.awaitConfirmation();
-            return update;
+            return stored;
         }
     }
 
@@ -147,7 +178,10 @@ final class SpaceSource implements DocumentSource {
 
     @Override
     public ReplicatedYDocument document(String name) {
-        return ReplicatedYDocument.of(spaces.space(prefix + name), SpaceBackend.OBJECT);
+        Space space = spaces.space(prefix + name);
+        ReplicatedYDocument document = ReplicatedYDocument.of(space, SpaceBackend.OBJECT);
+        FirstContent first = firstContent;
+        return first == null ? document : document.startingWith(() -> first.fill(name, space));
     }
 
     @Override

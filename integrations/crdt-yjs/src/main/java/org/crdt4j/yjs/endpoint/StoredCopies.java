@@ -4,6 +4,7 @@ package org.crdt4j.yjs.endpoint;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.crdt4j.yjs.UpdateSize;
 import org.crdt4j.yjs.YDocument;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +29,17 @@ final class StoredCopies {
 
     /** Runs code on a copy of a document, which is empty if the document does not exist. The code should not keep the copy. */
     <R> R read(String name, Function<? super YDocument, ? extends R> code) {
+        return read(() -> source.stored(name), code);
+    }
+
+    /** Runs code on a copy of the update that a supplier has returned last. */
+    <R> R read(Supplier<Optional<byte[]>> stored, Function<? super YDocument, ? extends R> code) {
         Share share = new Share();
         try {
-            YDocument copy = share.copyIfItFits(name);
+            YDocument copy = share.copyIfItFits(stored);
             while (copy == null) {
                 share.await();
-                copy = share.copyIfItFits(name);
+                copy = share.copyIfItFits(stored);
             }
             return code.apply(copy);
         } finally {
@@ -47,8 +53,8 @@ final class StoredCopies {
         private int needed;
 
         @Nullable
-        YDocument copyIfItFits(String name) {
-            Optional<byte[]> update = source.stored(name);
+        YDocument copyIfItFits(Supplier<Optional<byte[]>> stored) {
+            Optional<byte[]> update = stored.get();
             long bytes = update.map(each -> UpdateSize.of(each).whileApplied()).orElse(0L);
             needed = bytes <= WorkingMemory.FREE_BYTES ? 0 : (int) Math.min(allUnits, bytes / UNIT_BYTES);
             if (needed > held && !units.tryAcquire(needed - held)) {

@@ -11,13 +11,15 @@ public final class YChangedDocument {
     private final long version;
     private final YDocument content;
     private final boolean isDeleted;
+    private final boolean isEdited;
     private final Set<String> authors;
 
-    YChangedDocument(String name, long version, YDocument content, Set<String> authors) {
+    YChangedDocument(String name, long version, YDocument content, boolean isEdited, Set<String> authors) {
         this.name = name;
         this.version = version;
         this.content = content;
         this.isDeleted = FirstContent.isUnwritten(content);
+        this.isEdited = isEdited;
         this.authors = authors;
     }
 
@@ -40,14 +42,22 @@ public final class YChangedDocument {
         return content;
     }
 
-    /** {@return whether the document does not exist any more} A document whose users have deleted all its text still exists. */
+    /** {@return whether the document or its space was deleted, and has got no content since} A document whose users have deleted all its text still exists. */
     public boolean isDeleted() {
         return isDeleted;
     }
 
     /**
-     * {@return the users who have edited the document since the last call that returned, sorted} The first content, an import and the changes
-     * of Java code have no author.
+     * {@return whether the content has an edit of a user, of Java code or of an import} Write the content back to where the first content came
+     * from only if it has. This is false for a deleted document, and for one that has only got its first content again since a deletion.
+     */
+    public boolean isEdited() {
+        return isEdited;
+    }
+
+    /**
+     * {@return the users who have edited the document since the last call that returned, sorted} An import and the changes of Java
+     * code have no author.
      */
     public Set<String> authors() {
         return authors;

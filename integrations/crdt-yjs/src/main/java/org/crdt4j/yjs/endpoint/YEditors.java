@@ -20,6 +20,7 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.QuietFollower;
+import org.crdt4j.spaces.store.Sampler;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.Workers;
@@ -57,6 +58,8 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     private final String prefix;
     private final Function<? super YRequest, ? extends @Nullable YGrant> access;
     private final Set<DocumentConnection> connections = ConcurrentHashMap.newKeySet();
+    private final Sampler<QuietFollower.Backlog> unreported =
+            new Sampler<>(() -> unreportedChanges().orElseThrow());
     private volatile boolean isClosed;
 
     private YEditors(Builder settings, Function<? super YRequest, ? extends @Nullable YGrant> access) {
@@ -99,7 +102,8 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     }
 
     /**
-     * Returns a handle of a document, whether or not a browser has it open.
+     * Returns a handle of a document, whether or not a browser has it open. Before the first edit through it, a document that was never
+     * written gets its {@linkplain Builder#firstContent first content}; what that hook throws fails the edit.
      *
      * @param name the name that pages give to their provider
      * @throws IllegalArgumentException if it is empty, not printable, or has more than 300 characters with the prefix
@@ -154,6 +158,12 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     @InternalApi
     public Optional<QuietFollower.Backlog> unreportedChanges() {
         return source.follower().map(QuietFollower::backlog);
+    }
+
+    /** {@return the same figures for meters, which are fetched in the background from now on} */
+    @InternalApi
+    public Sampler<QuietFollower.Backlog> sampleUnreportedChanges() {
+        return unreported.start();
     }
 
     /** Asks the access function again for all editors at this process, on the calling thread. */
@@ -226,6 +236,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     public void close() {
         isClosed = true;
         connections.forEach(connection -> connection.close(YSession.RECONNECT, "the server stops"));
+        unreported.close();
         source.close();
         workers.close();
         hooks.close();
@@ -337,8 +348,9 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
          * Sets where a new document gets its content. The content is stored once, also if several processes open the document together. Each
          * of them may call the hook, so give it no other effects. Needs spaces.
          *
-         * @param hook gets the name and an empty draft when an editor opens a document that was never written. If it writes nothing, the
-         *     document starts empty. If it throws, it is called again after a pause. Only the editors of that document wait for it
+         * @param hook gets the name and an empty draft when an editor opens a document that was never written, or Java code edits it
+         *     through {@link YEditors#document}. If it writes nothing, the document starts empty. If it throws for an editor, it is called
+         *     again after a pause. Only the editors of that document wait for it
          */
         public Builder firstContent(BiConsumer<? super String, ? super YDocument> hook) {
             hooks.firstContent = Objects.requireNonNull(hook, "hook");
@@ -346,8 +358,8 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         }
 
         /**
-         * Sets the listener for documents that have changed or were deleted, and have then been {@linkplain #quietPeriod quiet}. Set it in
-         * every process; one of them makes the call. At its first start it gets all documents that exist. Needs spaces in a {@code JdbcStore}.
+         * Sets the listener for documents that were edited or deleted, and have then been {@linkplain #quietPeriod quiet}. Set it in
+         * every process; one of them makes the call. At its first start it gets all such documents. Needs spaces in a {@code JdbcStore}.
          *
          * @param listener is called at least once after the last change: if it throws or its process ends, the call is repeated. It is called
          *     for several documents at once, and one at a time for each. Edits do not wait for it

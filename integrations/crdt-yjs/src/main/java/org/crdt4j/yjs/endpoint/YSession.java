@@ -73,6 +73,9 @@ public final class YSession implements AutoCloseable {
     /* whether the last update was refused for lack of room */
     private boolean isFull;
 
+    /* whether it was the memory of the server that the last refused update lacked */
+    private boolean lacksMemory;
+
     YSession(Room room, YConnection connection, Protocol protocol, Editor editor) {
         this.room = room;
         this.protocol = protocol;
@@ -261,7 +264,8 @@ public final class YSession implements AutoCloseable {
         } else if (room.backend.awaitsFirstContent()) {
             putOff(update, isAnswer);
         } else if (!applyIfThereIsRoom(update, isAnswer, author)) {
-            deny(update, isAnswer && protocol == Protocol.HOCUSPOCUS, "this document is full");
+            String reason = lacksMemory ? "the server has no memory for this edit now" : "this document is full";
+            deny(update, isAnswer && protocol == Protocol.HOCUSPOCUS, reason);
         }
     }
 
@@ -276,12 +280,13 @@ public final class YSession implements AutoCloseable {
         WorkingMemory memory = room.rooms.memory;
         UpdateSize size = room.growth.sizeOf(update);
         if (!memory.take(size)) {
-            noteRefusal(update, isAnswer, memory.canHold(size) || (!isAnswer && isPartlyKnown(size)));
+            noteRefusal(update, isAnswer, size, memory.canHold(size));
             return false;
         }
         try {
-            if (!room.growth.admits(update, size)) {
-                noteRefusal(update, isAnswer, !isAnswer && isPartlyKnown(size));
+            Growth.Verdict verdict = room.growth.judge(update, size);
+            if (verdict != Growth.Verdict.ADMITTED) {
+                noteRefusal(update, isAnswer, size, verdict == Growth.Verdict.NO_MEMORY);
                 return false;
             } else if (isFull && isAnswer) {
                 isFull = false;
@@ -304,20 +309,23 @@ public final class YSession implements AutoCloseable {
         return size.decoded() - size.inserted() > WorkingMemory.FREE_BYTES;
     }
 
-    /** @param mayPass whether to ask the browser again even if the document does not change */
-    private void noteRefusal(byte[] update, boolean isAnswer, boolean mayPass) {
+    /** @param isForMemory whether other documents or updates have the memory that this update needs */
+    private void noteRefusal(byte[] update, boolean isAnswer, UpdateSize size, boolean isForMemory) {
         if (isFull && !isAnswer) {
             return;
         }
+        boolean mayPass = isForMemory || (!isAnswer && isPartlyKnown(size)); // then the browser is asked again
         sender.documentIsFull(
                 room.rooms.nanoTime.getAsLong() + Sender.RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length);
         if (mayPass) {
             sender.documentMayHaveRoom();
         }
-        if (!isFull) {
-            String state = mayPass ? "has no room for an update now" : "is full: edits are refused";
+        if (!isFull || lacksMemory != isForMemory) {
+            String withMemory = mayPass ? "has no room for an update now" : "is full: edits are refused";
+            String state = isForMemory ? "takes no edits now, because the server lacks memory" : withMemory;
             LOGGER.log(Level.WARNING, () -> "the document '" + room.name + "' " + state);
         }
+        lacksMemory = isForMemory;
         isFull = true;
     }
 

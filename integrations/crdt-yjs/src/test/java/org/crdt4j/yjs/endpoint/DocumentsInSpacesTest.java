@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +24,8 @@ import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.history.Revision;
 import org.crdt4j.spaces.presence.PresenceExchange;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.yjs.YDocument;
@@ -150,6 +153,58 @@ final class DocumentsInSpacesTest {
         int length =
                 editors.document("one").read(document -> document.text("notes").length());
         assertTrue(length > 100_000 && length < 2 * budget, length + " characters");
+    }
+
+    @Test
+    void editorsThatLackMemory_areToldSo_andAreAskedAgainWhenThereIsRoom() {
+        Running small = processes.start(builder -> builder.memory(1 << 20).patience(Duration.ofMillis(100)));
+        YEditors editors = editors(small);
+        Page ann = new Page(editors, "one", "ann").saved();
+        List<String> heard = new CopyOnWriteArrayList<>();
+        SocketSession bob = openPlain(editors, "two", heard);
+        editors.document("one").update(document -> document.text("notes").insert(0, "x".repeat(4 << 20)));
+        small.space("doc/one").confirm(() -> {}).join();
+        YDocument page = new YDocument();
+        page.text("notes").insert(0, "Hello");
+
+        bob.receive(Messages.sync(Messages.UPDATE, page.encode()));
+        Line.until(() -> heard.stream().anyMatch(each -> each.endsWith("the server has no memory for this edit now")));
+        List<String> refused = new CopyOnWriteArrayList<>();
+        openPlain(editors, "three", refused);
+        Line.until(() -> refused.contains("the server has no memory for this document now"));
+
+        ann.leave();
+        small.space("doc/one").delete();
+        heard.clear();
+        Line.until(() -> {
+            now.addAndGet(Duration.ofSeconds(1).toNanos());
+            editors.tick();
+            return heard.stream().anyMatch(each -> each.startsWith("\0\0"));
+        });
+    }
+
+    /** Opens a document as y-websocket does, and notes the messages and the reason for closing as text. */
+    private static SocketSession openPlain(YEditors editors, String name, List<String> heard) {
+        SocketSession session =
+                editors.open(Handshake.of("/" + name + "?token=bob", Map.of(), null), new SocketConnection() {
+                    @Override
+                    public void send(byte[] message) {
+                        heard.add(new String(message, StandardCharsets.ISO_8859_1));
+                    }
+
+                    @Override
+                    public long queuedBytes() {
+                        return 0;
+                    }
+
+                    @Override
+                    public void close(int code, String reason) {
+                        heard.add(reason);
+                    }
+                });
+        session.receive(Messages.sync(Messages.STATE_VECTOR, new YDocument().stateVector()));
+        Line.until(() -> !heard.isEmpty());
+        return session;
     }
 
     @Test

@@ -156,6 +156,50 @@ final class HooksTest {
     }
 
     @Test
+    void editsFromJava_comeOnTopOfTheFirstContent_whichIsAskedForOnce() {
+        YEditors editors = start(builder -> builder.keepDeleted().firstContent((name, draft) -> {
+            calls.incrementAndGet();
+            write(draft, "Template");
+        }));
+        YDocument elsewhere = new YDocument();
+        elsewhere.text("title").insert(0, "Title");
+
+        editors.document("updated").update(document -> document.text("notes").insert(8, "!"));
+        editors.document("updated").update(document -> write(document, "A "));
+        editors.document("applied").untilDeleted().apply(elsewhere.encode());
+        editors.document("undone").rememberingEdits(9).update(document -> write(document, "A "));
+        editors.document("undone").rememberingEdits(9).update(YDocument::undo);
+
+        assertEquals("A Template!", new Page(editors, "updated", "ann").saved().text());
+        assertEquals("Template", stored(editors, "applied"));
+        assertEquals("Template", stored(editors, "undone"));
+        assertEquals(3, calls.get());
+    }
+
+    @Test
+    void editFromJava_failsWithTheFirstContent_andStartsEmptyWithoutAny() {
+        YEditors editors = start(builder -> builder.firstContent((name, draft) -> {
+            if (calls.incrementAndGet() == 1) {
+                throw new IllegalStateException("the table is away");
+            }
+        }));
+
+        assertThrows(
+                IllegalStateException.class, () -> editors.document("notes").update(document -> write(document, "a")));
+        editors.document("notes").update(document -> write(document, "b"));
+
+        assertEquals("b", stored(editors, "notes"));
+    }
+
+    @Test
+    void firstContentThatEditsItsOwnDocument_isNotAskedAgain() {
+        YEditors editors = start(builder -> builder.firstContent(
+                (name, draft) -> started.get(0).document(name).update(document -> write(document, "Template"))));
+
+        assertEquals("Template", new Page(editors, "notes", "ann").saved().text());
+    }
+
+    @Test
     void hooksWithoutTheirDatabase_areRefusedAtTheStart() {
         try (Replica replica = Replica.builder("node").open()) {
             YEditors.Builder builder = YEditors.builder(replica).access(request -> YGrant.none());

@@ -84,9 +84,13 @@ final class EditorHooksTest {
 
         @Bean
         EditorChanges toPages(JdbcClient sql) {
-            return changed -> sql.sql("update pages set body = ? where name = ?")
-                    .params(changed.content().text("notes").value(), changed.name())
-                    .update();
+            return changed -> {
+                if (changed.isEdited()) {
+                    sql.sql("update pages set body = ? where name = ?")
+                            .params(changed.content().text("notes").value(), changed.name())
+                            .update();
+                }
+            };
         }
         // end
 
@@ -146,7 +150,7 @@ final class EditorHooksTest {
             }
 
             MeterRegistry meters = application.getBean(MeterRegistry.class);
-            for (String figure : List.of("waiting", "failing", "delay")) {
+            for (String figure : List.of("waiting", "failing", "delay", "age")) {
                 double value =
                         meters.get("crdt4j.editors.changes." + figure).gauge().value();
                 assertTrue(value >= 0, figure + " is " + value);

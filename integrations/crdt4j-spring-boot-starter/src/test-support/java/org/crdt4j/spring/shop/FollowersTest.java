@@ -4,15 +4,21 @@ package org.crdt4j.spring.shop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.Measurement;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.crdt4j.jdbc.SpaceFollower;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spring.SpaceFollowers;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
@@ -28,10 +34,17 @@ final class FollowersTest {
 
     @EnableAutoConfiguration
     static class Reports {
+        volatile CompletableFuture<Void> answers = CompletableFuture.completedFuture(null);
 
         @Bean
         DataSource database(@Value("${file}") String file) {
-            return new DriverManagerDataSource("jdbc:sqlite:" + file + "?busy_timeout=120000&journal_mode=wal");
+            return new DriverManagerDataSource("jdbc:sqlite:" + file + "?busy_timeout=120000&journal_mode=wal") {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    answers.join();
+                    return super.getConnection();
+                }
+            };
         }
 
         @Bean
@@ -57,13 +70,7 @@ final class FollowersTest {
 
     @Test
     void failedHandler_isRolledBackAndCounted_whileOtherSpacesGoOn(@TempDir Path folder) {
-        try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Reports.class)
-                .web(WebApplicationType.NONE)
-                .run(
-                        "--spring.main.banner-mode=off",
-                        "--logging.level.root=off",
-                        "--crdt4j.spaces.enabled=true",
-                        "--file=" + folder.resolve("shop.db"))) {
+        try (ConfigurableApplicationContext application = start(folder)) {
             Spaces spaces = application.getBean(Spaces.class);
             SpaceFollower follower = application.getBean(SpaceFollower.class);
             add(spaces.space("user/ann"), "milk");
@@ -88,6 +95,39 @@ final class FollowersTest {
                             .value());
             assertTrue(application.containsBean("crdt4jFollowersHealthIndicator"));
         }
+    }
+
+    @Test
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void metersAndHealth_answerWithTheirAge_whileTheDatabaseHangs(@TempDir Path folder) throws Exception {
+        try (ConfigurableApplicationContext application = start(folder)) {
+            Reports reports = application.getBean(Reports.class);
+            MeterRegistry meters = application.getBean(MeterRegistry.class);
+            Object indicator = application.getBean("crdt4jFollowersHealthIndicator");
+            reports.answers = new CompletableFuture<>();
+            try {
+                meters.forEachMeter(meter -> meter.measure().forEach(Measurement::getValue));
+
+                assertEquals(0, meters.get("crdt4j.follower.waiting").gauge().value());
+                assertTrue(meters.get("crdt4j.follower.age").gauge().value() >= 0);
+                Method health = indicator.getClass().getMethod("health"); // its interface differs between the versions
+                health.setAccessible(true);
+                String report = health.invoke(indicator).toString();
+                assertTrue(report.contains("waiting=0") && report.contains("ageSeconds="), report);
+            } finally {
+                reports.answers.complete(null);
+            }
+        }
+    }
+
+    private static ConfigurableApplicationContext start(Path folder) {
+        return new SpringApplicationBuilder(Reports.class)
+                .web(WebApplicationType.NONE)
+                .run(
+                        "--spring.main.banner-mode=off",
+                        "--logging.level.root=off",
+                        "--crdt4j.spaces.enabled=true",
+                        "--file=" + folder.resolve("shop.db"));
     }
 
     private static void add(Space space, String item) {

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import org.crdt4j.spaces.store.QuietFollower.Backlog;
+
+/** The statements with which a store serves the readers of its feed, beyond the pages themselves. */
+final class Feed {
+
+    /*
+     * A space that is dirty has no number yet, and will get one after all others. The epoch is the time of the last restore in microseconds,
+     * at which all spaces entered the feed again. The time of a deletion is not stored.
+     */
+    private static final String BACKLOG = """
+            select count(*), {now} - min(case when pos > 0 then millis end), {now} - (select epoch / 1000 from crdt_store)
+            from (
+                select space, pos, millis from crdt_space
+                where feed <> 0 and feed > ? - (select epoch from crdt_store) and feed <= ? - (select epoch from crdt_store)
+                union select space, pos, millis from crdt_space where dirty and ?
+            ) waiting where substr(space, 1, length(?)) = ?
+            """;
+
+    private Feed() {}
+
+    static Backlog backlog(Session session, String now, String prefix, long after, long upTo) throws SQLException {
+        Session.Row<Backlog> backlog = row -> new Backlog(
+                row.getLong(1), 0, Duration.ofMillis(Math.max(0, Math.min(row.getLong(2), row.getLong(3)))));
+        return session.query(
+                        BACKLOG.replace("{now}", now), backlog, after, upTo, upTo == Long.MAX_VALUE, prefix, prefix)
+                .get(0);
+    }
+
+    static int reportAgain(Session session, String now, String space) throws SQLException {
+        return session.update(
+                "update crdt_space set dirty = true, millis = case when millis > " + now + " then millis else " + now
+                        + " end where space = ? and feed <> 0 and not dirty",
+                space);
+    }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.crdt4j.spaces.store.StoreException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the transactions of a follower in the application's database. On PostgreSQL each of them is limited in time and runs on the primary,
+ * whether a pool or a framework has begun it. Thread-safe.
+ */
+final class FollowerDatabase implements FollowerQueue.Steps {
+
+    /*
+     * The timeouts end a transaction whose process has vanished or whose statement waits, which would otherwise keep the follower's lock.
+     * The query tells a standby, whose answers may be out of date.
+     */
+    private static final String BEGIN = "set transaction isolation level read committed;"
+            + " set local idle_in_transaction_session_timeout = {millis};"
+            + " select current_setting('transaction_read_only')::boolean, " + atMost("statement_timeout", "{millis}");
+
+    private final String name;
+    private final SpaceFollower.Transactions transactions;
+    private final String begin;
+    private final Database kind;
+    private final TableNames names;
+    private final boolean storesAllText;
+
+    /** While the pool has no connection to a primary, each transaction tries only one, so as not to empty the pool again and again. */
+    private volatile boolean lacksPrimary;
+
+    /** Finds the tables of followers, and creates them if they are missing. */
+    FollowerDatabase(String name, @Nullable String schema, Duration timeout, SpaceFollower.Transactions transactions) {
+        this.name = name;
+        this.transactions = transactions;
+        begin = BEGIN.replace("{millis}", String.valueOf(timeout.toMillis()));
+        kind = inTransaction(false, session -> Database.of(session.connection()));
+        boolean isPostgres = kind == Database.POSTGRESQL;
+        names = inTransaction(isPostgres, session -> FollowerTables.findOrCreate(session, kind, schema));
+        storesAllText = !isPostgres
+                || Postgres.storesAllText(
+                        inTransaction(true, session -> session.text("select current_setting('server_encoding')")));
+    }
+
+    /** Returns an expression that lowers a timeout until the transaction ends, unless the application has set a lower one. */
+    private static String atMost(String setting, String millis) {
+        return "case when current_setting('" + setting + "')::interval not between '1 ms' and '" + millis
+                + " ms' then set_config('" + setting + "', '" + millis + "', true) end";
+    }
+
+    /** Limits how long the further statements of a transaction wait for a lock. */
+    void limitLockWaits(Session session, Duration time) throws SQLException {
+        if (kind == Database.POSTGRESQL) {
+            session.execute("select " + atMost("lock_timeout", String.valueOf(time.toMillis())));
+        }
+    }
+
+    FollowerTables tables() {
+        return new FollowerTables(name, kind, storesAllText);
+    }
+
+    @Override
+    public <R> R write(Session.Work<R> work) {
+        return inTransaction(kind == Database.POSTGRESQL, work.in(names));
+    }
+
+    private <R> R inTransaction(boolean isPostgres, Session.Work<R> work) {
+        for (int attempt = 1; ; attempt++) {
+            AtomicBoolean isStandby = new AtomicBoolean();
+            try {
+                return once(session -> {
+                    if (isPostgres) {
+                        begin(session, isStandby);
+                    }
+                    return work.on(session);
+                });
+            } catch (SQLException | RuntimeException failure) {
+                if (!isStandby.get()) { // a framework may replace our exception, since it cannot roll back
+                    throw failure instanceof RuntimeException unchecked
+                            ? unchecked
+                            : cannotUse(String.valueOf(failure.getMessage()), failure);
+                } else if (lacksPrimary || attempt == PoolConnections.MAX_ATTEMPTS) {
+                    lacksPrimary = true;
+                    throw cannotUse(
+                            "the connections lead to a standby or a read-only database;"
+                                    + " if the URL has several hosts, add targetServerType=primary",
+                            failure);
+                }
+            }
+        }
+    }
+
+    /* A connection to a standby is aborted, so that the pool replaces it. */
+    private void begin(Session session, AtomicBoolean isStandby) throws SQLException {
+        if (session.script(begin, row -> row.getBoolean(1)).get(0)) {
+            isStandby.set(true);
+            session.connection().abort(Runnable::run);
+            throw new SQLException("the database is read-only");
+        }
+        lacksPrimary = false;
+    }
+
+    private <R> R once(Session.Work<R> work) throws SQLException {
+        AtomicReference<R> result = new AtomicReference<>();
+        transactions.run(connection -> {
+            try (Session session = new Session(connection)) {
+                result.set(work.on(session));
+            }
+        });
+        return Objects.requireNonNull(result.get(), "the transaction has not run its work");
+    }
+
+    private StoreException cannotUse(String reason, Exception cause) {
+        return new StoreException("the follower '" + name + "' cannot use its database: " + reason, cause);
+    }
+}
