@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.store;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sampler<T> implements AutoCloseable {
 
     private static final long PAUSE_SECONDS = 2;
-    private static final long OLDEST_CURRENT_SECONDS = 15;
+    private static final long OLDEST_CURRENT_MILLIS = 15_000;
 
     /**
      * What is known now.
@@ -37,7 +36,7 @@ public final class Sampler<T> implements AutoCloseable {
 
         /** {@return whether the database has answered the last request, and that was a short while ago} */
         public boolean isCurrent() {
-            return failure == null && age.getSeconds() < OLDEST_CURRENT_SECONDS;
+            return failure == null && age.toMillis() < OLDEST_CURRENT_MILLIS;
         }
 
         /** {@return one of the figures, or NaN if there are none} */
@@ -50,13 +49,9 @@ public final class Sampler<T> implements AutoCloseable {
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    @GuardedBy("this")
+    /* These three are guarded by this. */
     private @Nullable T value;
-
-    @GuardedBy("this")
     private long askedAt = System.nanoTime();
-
-    @GuardedBy("this")
     private @Nullable String failure;
 
     /** Creates a sampler that fetches nothing by itself until it is started. */
