@@ -66,7 +66,7 @@ final class SpacesTest {
             for (SpaceChange change : spaces.changes(position, 100)) {
                 Space space = spaces.space(change.space());
                 Runnable copy =
-                        () -> cartSizes.put(space.name(), space.set("cart").size());
+                        () -> cartSizes.put(change.space(), space.set("cart").size());
                 space.confirm(copy).join(); // fails if it has read a change that is dropped
                 position = change.position(); // store it with your index
             }

@@ -105,6 +105,7 @@ final class YjsHooksTest {
                                 calls.add(changed.name() + " " + changed.isDeleted() + " " + changed.isEdited()))
                         .start()) {
             new Page(server.port(), "/opened").close();
+            new Page(server.port(), "/deleted").close();
             Space other = spaces.space("doc/unwritten");
             other.confirm(() -> {
                         other.counter("views").increment();
