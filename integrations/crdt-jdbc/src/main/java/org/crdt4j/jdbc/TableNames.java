@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -8,21 +10,49 @@ import org.jspecify.annotations.Nullable;
 /**
  * Puts a schema before the names of our tables in a statement, so that the statement does not depend on the search path. The SQL of this
  * module is written with bare names, and each word that begins with {@code crdt_} is a table, unless it follows {@code index}.
- *
- * @param schema null for SQLite, which has no search path
+ * Thread-safe.
  */
-record TableNames(@Nullable String schema) {
+final class TableNames {
 
     /** Leaves statements as they are. */
     static final TableNames BARE = new TableNames(null);
 
     private static final Pattern NAME = Pattern.compile("crdt_[a-z_]+");
 
+    /* The module has fewer statements than this. */
+    private static final int MAX_KEPT = 500;
+
+    private final @Nullable String schema;
+
+    /* Each commit would otherwise copy its statement, and the driver would compute the hash of that copy. */
+    private final Map<String, String> kept = new ConcurrentHashMap<>();
+
+    /** The schema is null for SQLite, which has no search path. */
+    TableNames(@Nullable String schema) {
+        this.schema = schema;
+    }
+
+    @Nullable
+    String schema() {
+        return schema;
+    }
+
     /** Returns the statement with the schema in it. A name in single quotes, as in a cast to {@code regclass}, gets the schema too. */
     String in(String sql) {
         if (schema == null) {
             return sql;
         }
+        String named = kept.get(sql);
+        if (named == null) {
+            named = withSchema(sql, schema);
+            if (kept.size() < MAX_KEPT) {
+                kept.put(sql, named);
+            }
+        }
+        return named;
+    }
+
+    private static String withSchema(String sql, String schema) {
         String prefix = '"' + schema.replace("\"", "\"\"") + "\".";
         StringBuilder result = new StringBuilder(sql.length() + 8 * prefix.length());
         int copied = 0;
