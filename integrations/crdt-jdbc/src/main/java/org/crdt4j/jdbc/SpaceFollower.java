@@ -10,9 +10,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.Sampler;
 import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls a handler for each space that has changed, inside an SQL transaction of the application. Use it to keep tables for lists and reports.
@@ -67,6 +70,7 @@ public final class SpaceFollower implements AutoCloseable {
 
     private final String name;
     private final Following following;
+    private final Sampler<Lag> lags;
     private final Duration pollEvery;
     private final Duration timeout;
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -77,6 +81,7 @@ public final class SpaceFollower implements AutoCloseable {
         pollEvery = builder.pollEvery;
         timeout = builder.timeout;
         this.following = following;
+        lags = new Sampler<>(following::lag);
         thread = new Thread(null, this::follow, "crdt4j-follower-" + name, 0, false);
         thread.setDaemon(true);
     }
@@ -114,7 +119,13 @@ public final class SpaceFollower implements AutoCloseable {
      * @throws org.crdt4j.spaces.store.StoreException if a database does not answer
      */
     public Lag lag() {
-        return following.lag();
+        return lags.fetch();
+    }
+
+    /** {@return the results of {@link #lag}, for meters that must not wait} The caller starts and closes the sampler. */
+    @InternalApi
+    public Sampler<Lag> lags() {
+        return lags;
     }
 
     /**
@@ -179,6 +190,7 @@ public final class SpaceFollower implements AutoCloseable {
         private final Spaces spaces;
         private final Function<Duration, Transactions> transactions;
         private String prefix = "";
+        private @Nullable String schema;
         private Duration pollEvery = Duration.ofSeconds(1);
         private Duration timeout = Duration.ofMinutes(1);
 
@@ -194,6 +206,17 @@ public final class SpaceFollower implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Names the schema of PostgreSQL that has the tables of followers, or in which they are created. By default the follower finds them
+         * in the search path when it starts. The statements of the handler are not affected.
+         *
+         * @param value the exact name of a schema that exists, without quotes
+         */
+        public Builder inSchema(String value) {
+            schema = SearchPath.checkName(value);
+            return this;
+        }
+
         /** Sets how often an idle follower looks for changes. The default is one second. */
         public Builder pollEvery(Duration value) {
             pollEvery = check("pollEvery", value);
@@ -202,7 +225,8 @@ public final class SpaceFollower implements AutoCloseable {
 
         /**
          * Sets how long a handler may run without a statement, or wait for one. PostgreSQL then ends the transaction, so that a process that
-         * hangs or is cut off does not stop the others. The default is one minute.
+         * hangs or is cut off does not stop the others. The default is one minute. In the background, a statement waits for a lock for
+         * only a second, since all other spaces wait with it; its space is then tried again later.
          */
         public Builder timeout(Duration value) {
             timeout = check("timeout", value);
@@ -220,12 +244,14 @@ public final class SpaceFollower implements AutoCloseable {
          * Creates the tables of followers if they are missing, and starts the follower on a thread of its own.
          *
          * @throws org.crdt4j.spaces.store.StoreException if the database does not answer
-         * @throws IllegalStateException if the name was used with another prefix, or the database is neither PostgreSQL nor SQLite
+         * @throws IllegalStateException if the name was used with another prefix, if the database is neither PostgreSQL nor SQLite, or if
+         *     only a later schema of the search path has tables that a follower has created; choose with {@link #inSchema} then
          */
         public SpaceFollower start(Handler handler) {
             Objects.requireNonNull(handler, "handler");
-            SpaceFollower follower = new SpaceFollower(
-                    this, new Following(name, prefix, timeout, spaces, transactions.apply(timeout), handler));
+            FollowerDatabase database = new FollowerDatabase(name, schema, timeout, transactions.apply(timeout));
+            SpaceFollower follower =
+                    new SpaceFollower(this, new Following(name, prefix, timeout, spaces, database, handler));
             follower.thread.start();
             return follower;
         }
