@@ -3,6 +3,7 @@ package org.crdt4j.crdt;
 
 import java.util.List;
 import java.util.Optional;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +26,12 @@ public record RegisterChange<V>(Optional<V> before, Optional<V> after, List<V> o
      * @param before the value before, empty if there was none
      * @param after the value after, empty if there is none
      * @param overruled values that lost to a concurrent write
-     * @return the change, null if the values are equal and no write was overruled
+     * @return the change, null if the values have the same content and no write was overruled
      */
     public static <V> @Nullable RegisterChange<V> between(Optional<V> before, Optional<V> after, List<V> overruled) {
-        return before.equals(after) && overruled.isEmpty() ? null : new RegisterChange<>(before, after, overruled);
+        return Contents.areSame(before, after) && overruled.isEmpty()
+                ? null
+                : new RegisterChange<>(before, after, overruled);
     }
 
     /** Collects the changed registers of a map into one report. */

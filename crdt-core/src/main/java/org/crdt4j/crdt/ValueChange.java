@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +17,9 @@ public record ValueChange<V>(V before, V after) {
      *
      * @param before the value before
      * @param after the value after
-     * @return the change, null if the values are equal
+     * @return the change, null if the values have the same content, whatever their {@code equals} says
      */
     public static <V> @Nullable ValueChange<V> between(V before, V after) {
-        return before.equals(after) ? null : new ValueChange<>(before, after);
+        return Contents.areSame(before, after) ? null : new ValueChange<>(before, after);
     }
 }

@@ -5,10 +5,10 @@ import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.GenericType;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
@@ -69,7 +69,7 @@ final class Component {
         Object ofHistory = history.whereAbsent();
         Object substitute = hasOwnDefault ? null : isNullable && ofHistory != null ? Optional.of(ofHistory) : ofHistory;
         whereAbsent = history.isEarly() ? null : usable(substitute);
-        ignoresDefault = history.isEarly() && substitute != null && !substitute.equals(this.orElse);
+        ignoresDefault = history.isEarly() && substitute != null && !Contents.areSame(substitute, this.orElse);
         boolean takesKotlinDefault =
                 !hasOwnDefault && ofHistory == null && (kind == Kind.REGISTER || (isRecord && !optional));
         kotlinDefault = component.hasDefault() && takesKotlinDefault ? new KotlinDefault(owner, component) : null;
@@ -77,7 +77,7 @@ final class Component {
 
     /* If a counter, a list or a text started with content, two replicas could both write that content, and it would be there twice. */
     private @Nullable Object usable(@Nullable Object declared) {
-        if (declared == null || declared.equals(orElse)) {
+        if (declared == null || Contents.areSame(declared, orElse)) {
             return null;
         }
         if (kind == Kind.FLAG || canInitialize(declared)) {
@@ -282,7 +282,7 @@ final class Component {
                 && writesDefaults(places, before, after, record, edits)) {
             return;
         }
-        if (Objects.deepEquals(before, after)) {
+        if (Contents.areSame(before, after)) {
             return;
         }
         if (kind == Kind.REGISTER
@@ -319,7 +319,7 @@ final class Component {
     private boolean writesDefaults(
             List<Place> places, @Nullable Object before, Object after, Object record, List<Runnable> edits) {
         Place place = places.get(0);
-        boolean isUnchanged = Objects.deepEquals(before, after);
+        boolean isUnchanged = Contents.areSame(before, after);
         if (kind == Kind.REGISTER) {
             if (isUnchanged && hasOtherKotlinDefault(record, 0)) {
                 Object content = content(after);
@@ -345,7 +345,7 @@ final class Component {
 
     /** Returns whether {@link #initialize} writes all of a value. */
     boolean canInitialize(@Nullable Object value) {
-        if (value == null || Objects.equals(value, orElse)) {
+        if (value == null || Contents.areSame(value, orElse)) {
             return orElse == null ? kind == Kind.REGISTER : value != null;
         }
         return kind == Kind.REGISTER

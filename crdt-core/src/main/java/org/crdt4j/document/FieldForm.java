@@ -9,13 +9,13 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
@@ -144,12 +144,12 @@ record FieldForm(
     /** Like {@link #compare(Place, Object, Object, List)}, for a value that can be in several places; the first has its first name. */
     void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
         if (compound != null) {
-            if (!Objects.deepEquals(before, after)) {
+            if (!Contents.areSame(before, after)) {
                 compound.compare(places, before, after, edits);
             }
         } else if (places.size() == 1) {
             compare(places.get(0), before, after, edits);
-        } else if (!Objects.deepEquals(before, after)) {
+        } else if (!Contents.areSame(before, after)) {
             new SplitField(this).compare(places, before, after, edits);
         }
     }
@@ -161,7 +161,7 @@ record FieldForm(
      * @param after the new value, null to remove the field
      */
     void compare(Place place, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
-        if (Objects.deepEquals(before, after)) {
+        if (Contents.areSame(before, after)) {
             return;
         }
         if (after == null) {
@@ -249,8 +249,9 @@ record FieldForm(
                 List.copyOf(kind == Kind.LIST ? place.list() : place.movableList()), form, place.toString());
         List<Object> old = present.storedFormOf(before);
         List<Object> now = present.storedFormOf(present.withUnknownParts(after));
-        Set<Object> known = new HashSet<>(old);
-        now.stream().filter(item -> !known.contains(item)).forEach(place.document()::admit);
+        Set<Object> known = new HashSet<>();
+        old.forEach(item -> known.add(Contents.keyOf(item)));
+        now.stream().filter(item -> !known.contains(Contents.keyOf(item))).forEach(place.document()::admit);
         return kind == Kind.LIST
                 ? () -> place.updateList(list -> list.edit(old, now))
                 : () -> place.updateMovableList(list -> list.edit(old, now));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +112,7 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
             record.compare(place, before, after, edits);
         } else if (!stored.has(name)) {
             add(place, after, edits);
-        } else if (!read(stored.list(), name).equals(Optional.of(after))) {
+        } else if (!Contents.areSame(read(stored.list(), name), Optional.of(after))) {
             record.compare(
                     place, null, after, edits); // the id has arrived since, so this merges like a concurrent addition
         }

@@ -2,7 +2,7 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.InvocationTargetException;
-import java.util.Objects;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ record KotlinDefault(RecordType owner, RecordPart part) {
     /** Returns whether the default has a value, given the other components of a record. */
     boolean isEqualTo(@Nullable Object value, Object record) {
         try {
-            return Objects.deepEquals(owner.defaultOf(part, record), value);
+            return Contents.areSame(owner.defaultOf(part, record), value);
         } catch (InvocationTargetException refused) {
             return false;
         }

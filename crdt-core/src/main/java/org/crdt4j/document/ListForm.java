@@ -7,11 +7,11 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,7 +141,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         Iterator<?> changed = after.iterator();
         for (Object old : before) {
             Object now = changed.next();
-            if (!Objects.equals(old, now)) {
+            if (!Contents.areSame(old, now)) {
                 if (!form.haveOneId(old, now) || read.put(form.nameOf(old), old) != null) {
                     return false;
                 }
@@ -182,7 +182,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         if (takesOver) {
             form.byName(shownAt(places)).forEach((name, present) -> {
                 /* an item that is stored elsewhere is written as a new one, unless this write removes it */
-                if (!stored.has(name) && Objects.equals(before.remove(name), after.get(name))) {
+                if (!stored.has(name) && Contents.areSame(before.remove(name), after.get(name))) {
                     after.put(name, ItemForm.accepted(present));
                 }
             });

@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
                 throw new IllegalArgumentException(map.get(0) + " has a null as a key or a value: leave it out");
             }
             Object old = before.get(key);
-            if (isShown(value) && !Objects.deepEquals(old, value)) {
+            if (isShown(value) && !Contents.areSame(old, value)) {
                 put(placesOf(map, key), isShown(old) ? old : null, value, edits);
             }
         });
@@ -91,7 +91,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
             BigInteger rest = FieldForm.big(present).subtract(FieldForm.big(before));
             boolean stays = isQuantities ? rest.signum() > 0 : rest.signum() != 0;
             values.compare(entry, present, stays ? rest : null, edits);
-        } else if (Objects.deepEquals(present, before)) {
+        } else if (Contents.areSame(present, before)) {
             values.compare(entry, before, null, edits);
         }
     }

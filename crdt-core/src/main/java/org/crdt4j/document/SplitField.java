@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.jspecify.annotations.Nullable;
 
@@ -138,11 +139,12 @@ record SplitField(FieldForm form) {
     private static int moved(int position, List<?> from, List<?> to) {
         int shorter = Math.min(from.size(), to.size());
         int prefix = 0;
-        while (prefix < shorter && from.get(prefix).equals(to.get(prefix))) {
+        while (prefix < shorter && Contents.areSame(from.get(prefix), to.get(prefix))) {
             prefix++;
         }
         int suffix = 0;
-        while (suffix < shorter - prefix && from.get(from.size() - 1 - suffix).equals(to.get(to.size() - 1 - suffix))) {
+        while (suffix < shorter - prefix
+                && Contents.areSame(from.get(from.size() - 1 - suffix), to.get(to.size() - 1 - suffix))) {
             suffix++;
         }
         return position <= prefix ? position : to.size() - Math.min(suffix, from.size() - position);

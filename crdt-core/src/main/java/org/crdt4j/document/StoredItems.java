@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.sequence.KeyOrder;
 import org.crdt4j.sequence.MovableList;
@@ -178,7 +179,7 @@ record StoredItems(Place list) {
         boolean isReordered = !wanted.equals(read);
         after.forEach((name, item) -> {
             I old = before.get(name);
-            if (old == null || (!old.equals(item) && (isTrial || has(name)))) {
+            if (old == null || (!Contents.areSame(old, item) && (isTrial || has(name)))) {
                 items.compare(name, old, item, edits);
             }
         });

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.sequence.ItemSources;
 
 /**
@@ -50,7 +51,7 @@ final class StoredList {
         List<Object> result = new ArrayList<>(items);
         int[] sources = ItemSources.trace(shown, result);
         for (int index = 0; index < sources.length; index++) {
-            if (sources[index] >= 0 && !shown.get(sources[index]).equals(result.get(index))) {
+            if (sources[index] >= 0 && !Contents.areSame(shown.get(sources[index]), result.get(index))) {
                 result.set(index, form.changes().withUnknownParts(shown.get(sources[index]), result.get(index)));
             }
         }
@@ -99,19 +100,19 @@ final class StoredList {
         int start = 0;
         int end = items.size();
         int shownEnd = shown.size();
-        for (; start < end && start < shownEnd && shown.get(start).equals(items.get(start)); start++) {
+        for (; start < end && start < shownEnd && Contents.areSame(shown.get(start), items.get(start)); start++) {
             origins[start] = start;
         }
-        while (start < end && start < shownEnd && shown.get(shownEnd - 1).equals(items.get(end - 1))) {
+        while (start < end && start < shownEnd && Contents.areSame(shown.get(shownEnd - 1), items.get(end - 1))) {
             origins[--end] = --shownEnd;
         }
         Map<Object, Queue<Integer>> unpaired = new HashMap<>();
         for (int index = start; index < shownEnd; index++) {
-            unpaired.computeIfAbsent(shown.get(index), none -> new ArrayDeque<>(1))
+            unpaired.computeIfAbsent(Contents.keyOf(shown.get(index)), none -> new ArrayDeque<>(1))
                     .add(index);
         }
         for (int index = start; index < end; index++) {
-            Queue<Integer> equal = unpaired.get(items.get(index));
+            Queue<Integer> equal = unpaired.get(Contents.keyOf(items.get(index)));
             origins[index] = equal == null || equal.isEmpty() ? NEW : equal.remove();
         }
         return origins;

@@ -28,6 +28,7 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -501,7 +502,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
                 ? List.of()
                 : change.overruled().stream()
                         .map(Leased::value)
-                        .filter(value -> !Optional.of(value).equals(shown))
+                        .filter(value -> !Contents.areSame(Optional.of(value), shown))
                         .toList();
     }
 

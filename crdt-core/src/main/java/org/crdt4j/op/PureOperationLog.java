@@ -10,6 +10,7 @@ import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,7 +137,7 @@ public final class PureOperationLog<O, V> implements OpCrdt<O, PureLog<O>, Value
         V before = present == null ? null : value();
         state = next;
         value = null;
-        if (present != null && before != null && !before.equals(value())) {
+        if (present != null && before != null && !Contents.areSame(before, value())) {
             present.accept(new ValueChange<>(before, value()));
         }
         return true;

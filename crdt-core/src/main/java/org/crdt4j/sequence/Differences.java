@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.platform.ArrayComparison;
 
 /**
@@ -88,7 +89,7 @@ final class Differences {
 
     private static int[] numbered(List<?> elements, Map<Object, Integer> numbers) {
         return elements.stream()
-                .mapToInt(element -> numbers.computeIfAbsent(element, key -> numbers.size()))
+                .mapToInt(element -> numbers.computeIfAbsent(Contents.keyOf(element), key -> numbers.size()))
                 .toArray();
     }
 

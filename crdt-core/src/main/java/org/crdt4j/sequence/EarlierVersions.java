@@ -20,6 +20,7 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.TextChange;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.platform.Clocks;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,7 @@ public final class EarlierVersions {
             int index = list.indexOfKey(before.key(indexes[item]));
             place = inOrder.contains(item) ? index : index < place ? place - 1 : place;
             list.move(index, place);
-            if (!list.get(place).equals(value)) {
+            if (!Contents.areSame(list.get(place), value)) {
                 list.set(place, value);
             }
         }
@@ -92,17 +93,17 @@ public final class EarlierVersions {
 
     /* for each earlier item, the index of the same item or of a copy of it; negative if there is none */
     private static <E> int[] presentIndexes(MovableList<E> list, MovableList<E> earlier) {
-        Map<E, Deque<Integer>> newer = new HashMap<>();
+        Map<Object, Deque<Integer>> newer = new HashMap<>();
         for (int index = 0; index < list.size(); index++) {
             if (earlier.indexOfKey(list.items().key(index)) < 0) {
-                newer.computeIfAbsent(list.get(index), value -> new ArrayDeque<>())
+                newer.computeIfAbsent(Contents.keyOf(list.get(index)), value -> new ArrayDeque<>())
                         .add(index);
             }
         }
         int[] indexes = new int[earlier.size()];
         for (int item = 0; item < indexes.length; item++) {
             int same = list.indexOfKey(earlier.items().key(item));
-            Deque<Integer> copies = same < 0 ? newer.get(earlier.get(item)) : null;
+            Deque<Integer> copies = same < 0 ? newer.get(Contents.keyOf(earlier.get(item))) : null;
             indexes[item] = copies == null || copies.isEmpty() ? same : copies.remove();
         }
         return indexes;

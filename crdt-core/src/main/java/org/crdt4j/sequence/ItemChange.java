@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
-import java.util.Objects;
 import java.util.function.Function;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.Stamped;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +70,6 @@ record ItemChange<E>(
     }
 
     private static boolean isSame(Stamped<?> one, Stamped<?> other) {
-        return Objects.equals(one.value(), other.value());
+        return Contents.areSame(one.value(), other.value());
     }
 }

@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,7 @@ final class ItemEdit<E> {
     private void findKey(int index, E value) {
         String key = list.items().key(index);
         int item = meanwhile.isOneForOne(index) ? meanwhile.replacedBy(index) : meanwhile.of(index);
-        boolean isSameValue = item != NONE && value.equals(before.get(item));
+        boolean isSameValue = item != NONE && Contents.areSame(value, before.get(item));
         if (isSameValue || (item != NONE && list.wasChanged(key))) {
             keys[item] = key;
             movedSince.set(item, isSameValue && meanwhile.isChanged(item));
@@ -75,7 +76,7 @@ final class ItemEdit<E> {
     private @Nullable String put(int value, @Nullable String last) {
         boolean stays = inOrder.get(value);
         int item = edited.of(value);
-        boolean isNewValue = item == NONE || !after.get(value).equals(before.get(item));
+        boolean isNewValue = item == NONE || !Contents.areSame(after.get(value), before.get(item));
         String key = item == NONE ? null : keys[item];
         if (key == null) {
             if (!isNewValue) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.sequence.Differences.Hunk;
 
 /**
@@ -103,11 +104,11 @@ public final class ItemSources {
     private void findMoved(List<Hunk> hunks) {
         Map<Object, Deque<Integer>> gone = new HashMap<>();
         changed.stream()
-                .forEach(item -> gone.computeIfAbsent(before.get(item), value -> new ArrayDeque<>())
+                .forEach(item -> gone.computeIfAbsent(Contents.keyOf(before.get(item)), value -> new ArrayDeque<>())
                         .add(item));
         for (Hunk hunk : hunks) {
             for (int value = hunk.otherFrom(); value < hunk.otherTo(); value++) {
-                Deque<Integer> equal = gone.get(after.get(value));
+                Deque<Integer> equal = gone.get(Contents.keyOf(after.get(value)));
                 if (equal != null && !equal.isEmpty()) {
                     pair(value, equal.remove());
                 }

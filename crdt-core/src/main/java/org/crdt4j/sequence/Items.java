@@ -15,6 +15,7 @@ import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.crdt.ListChange;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.SortedTree;
 import org.jspecify.annotations.Nullable;
 
@@ -179,7 +180,7 @@ final class Items<E> {
     ListChange<E> changeTo(Items<E> later) {
         Report<E> report = new Report<>();
         tree.forEachDifference(later.tree, (slot, old, now) -> {
-            if (!Objects.equals(old, now)) {
+            if (!Contents.areSame(old, now)) {
                 report.add(later.tree.rank(slot), old != null, now);
             }
         });

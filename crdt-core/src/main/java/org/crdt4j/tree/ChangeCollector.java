@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.tree.Branch.Before;
 import org.crdt4j.tree.Branch.Node;
 import org.crdt4j.tree.TreeChange.Moved;
@@ -67,7 +67,7 @@ final class ChangeCollector<N, V> {
         boolean isSame = before != null
                 && before.parent() == node.parent
                 && before.order() == node.order
-                && Objects.equals(before.name(), node.name);
+                && Contents.areSame(before.name(), node.name);
         if (isSame) {
             node.noted = null;
         }
@@ -78,7 +78,7 @@ final class ChangeCollector<N, V> {
         if (before.parent() != node.parent || isReordered(node)) {
             moved.add(new Moved<>(node.id, Forest.idOf(before.parent()), Forest.idOf(node.parent)));
         }
-        if (!Objects.equals(before.name(), node.name)) {
+        if (!Contents.areSame(before.name(), node.name)) {
             renamed.add(new Renamed<>(node.id, Optional.ofNullable(before.name()), Optional.ofNullable(node.name)));
         }
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +89,7 @@ public record TreeChange<N, V>(
             } else {
                 moved.add(new Moved<>(node.id(), old.parent(), node.parent()));
             }
-            if (!old.name().equals(node.name())) {
+            if (!Contents.areSame(old.name(), node.name())) {
                 renamed.add(new Renamed<>(node.id(), old.name(), node.name()));
             }
         }

@@ -451,7 +451,7 @@ class ListsByIdTest extends TwoWriters {
         Watched.ASKED.set(0);
         ann.write(before, new Many(items));
 
-        assertTrue(Watched.ASKED.get() < 20, Watched.ASKED::toString);
+        assertTrue(Watched.ASKED.get() < 100, Watched.ASKED::toString);
         assertEquals(new Many(items), ann.read(Many.class));
     }
 }

@@ -17,20 +17,20 @@ import org.junit.jupiter.api.Test;
 /** The shortcuts of small updates and their pushes change no result. */
 class SmallUpdatesTest {
 
-    /** A value with a faulty {@code equals}. */
-    record Touchy(int number) {
+    /** A value with a faulty {@code equals}, which is asked because the class has no fields to compare. */
+    static final class Touchy {
 
         @Override
         public boolean equals(Object other) {
             if (other instanceof String) {
                 throw new UnsupportedOperationException("compared with a text");
             }
-            return other instanceof Touchy touchy && touchy.number == number;
+            return other instanceof Touchy;
         }
 
         @Override
         public int hashCode() {
-            return number;
+            return 0;
         }
     }
 
@@ -70,7 +70,7 @@ class SmallUpdatesTest {
     @Test
     void mutatorThatFailsAfterItsChange_stillSendsIt() {
         ReplicatedRegister<Object> register = eu.register("x");
-        us.receive(Talk.push(eu, replica -> register.assign(new Touchy(1))));
+        us.receive(Talk.push(eu, replica -> register.assign(new Touchy())));
         register.onChange(change -> {});
         us.receive(Talk.push(
                 eu, replica -> assertThrows(UnsupportedOperationException.class, () -> register.assign("text"))));
@@ -95,7 +95,7 @@ class SmallUpdatesTest {
                 .time(() -> Instant.ofEpochSecond(86_400))
                 .open();
         Replica plain = replica("plain", 4).open();
-        byte[] push = Talk.push(ahead, replica -> replica.register("x").assign(new Touchy(1)));
+        byte[] push = Talk.push(ahead, replica -> replica.register("x").assign(new Touchy()));
         assertThrows(LimitExceededException.class, () -> plain.receive(push));
         assertEquals(VersionVector.empty(), plain.version());
     }

@@ -14,6 +14,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.replica.store.LocalIdentity;
@@ -148,7 +149,7 @@ public final class Backlog {
         for (Object key : keys) {
             Optional<Object> was = Optional.ofNullable(before.get(key));
             Optional<Object> is = Optional.ofNullable(after.get(key));
-            changes.put(key, was.equals(is) ? null : new RegisterChange<>(was, is, List.of()));
+            changes.put(key, Contents.areSame(was, is) ? null : new RegisterChange<>(was, is, List.of()));
         }
         return Optional.ofNullable(changes.change()).map(List::of).orElse(List.of());
     }

@@ -16,6 +16,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -140,7 +141,7 @@ public final class ObjectImage<T extends Crdt<D, C>, D extends Delta<D>, C> {
         live.observe(changes::add);
         try {
             live.join(after.state);
-            return live.value().equals(after.live().value());
+            return Contents.areSame(live.value(), after.live().value());
         } catch (RuntimeException contradiction) { // no type expects two different events under one number
             return false;
         }

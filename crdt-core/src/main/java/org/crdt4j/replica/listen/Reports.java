@@ -19,6 +19,7 @@ import org.crdt4j.crdt.RichTextChange;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.log.Reservation;
 import org.crdt4j.log.Reservations;
 import org.crdt4j.tree.TreeChange;
@@ -45,12 +46,12 @@ final class Reports {
         static Middle of(List<?> before, List<?> after) {
             int most = Math.min(before.size(), after.size());
             int start = 0;
-            while (start < most && before.get(start).equals(after.get(start))) {
+            while (start < most && Contents.areSame(before.get(start), after.get(start))) {
                 start++;
             }
             int end = 0;
             while (end < most - start
-                    && before.get(before.size() - 1 - end).equals(after.get(after.size() - 1 - end))) {
+                    && Contents.areSame(before.get(before.size() - 1 - end), after.get(after.size() - 1 - end))) {
                 end++;
             }
             return new Middle(start, before.size() - start - end, after.size() - start - end);
@@ -66,7 +67,7 @@ final class Reports {
     /** Returns the report that leads from the first value to the second, null if they are equal. */
     @SuppressWarnings("unchecked") // both have the tested class, and their content is only compared and passed on
     static @Nullable Object between(@Nullable Object before, @Nullable Object after) {
-        if (Objects.equals(before, after)) {
+        if (Contents.areSame(before, after)) {
             return null;
         } else if (before == null) {
             return after;

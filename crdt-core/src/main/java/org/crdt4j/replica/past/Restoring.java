@@ -21,6 +21,7 @@ import org.crdt4j.document.Document;
 import org.crdt4j.document.Field;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.map.MultiMap;
 import org.crdt4j.map.ObservedRemoveMap;
@@ -126,7 +127,7 @@ public final class Restoring {
     public static boolean mayDiffer(Crdt<?, ?> live, Crdt<?, ?> earlier) {
         return (earlier instanceof OperationObject<?, ?, ?, ?> object
                         && object.object() instanceof Restorable.ByOperations<?, ?>)
-                || !live.value().equals(earlier.value());
+                || !Contents.areSame(live.value(), earlier.value());
     }
 
     private static long distance(BigInteger from, BigInteger to) {
@@ -182,7 +183,7 @@ public final class Restoring {
 
     private static <V> void forEachDiffering(Map<Object, V> now, Map<Object, V> then, BiConsumer<Object, V> action) {
         for (Object key :
-                sorted(then.keySet().stream().filter(each -> !Objects.equals(then.get(each), now.get(each))))) {
+                sorted(then.keySet().stream().filter(each -> !Contents.areSame(then.get(each), now.get(each))))) {
             action.accept(key, Objects.requireNonNull(then.get(key)));
         }
     }
@@ -191,7 +192,7 @@ public final class Restoring {
         lacking(earlier.keys(), map.keys()).forEach(map::remove);
         for (Object key : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.<Crdt<?, ?>>read(key, child -> child).orElseThrow();
-            if (!map.read(key, Crdt::value).equals(Optional.of(then.value()))) {
+            if (!Contents.areSame(map.read(key, Crdt::value), Optional.of(then.value()))) {
                 map.update(key, child -> restore(child, then));
             }
         }
@@ -202,7 +203,7 @@ public final class Restoring {
                 .forEach(field -> document.at(field.name()).removeOnly(field.kind()));
         for (Field field : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.field(field).orElseThrow();
-            if (!document.field(field).map(Crdt::value).equals(Optional.of(then.value()))) {
+            if (!Contents.areSame(document.field(field).map(Crdt::value), Optional.of(then.value()))) {
                 document.updateField(field, child -> restore(child, then));
             }
         }

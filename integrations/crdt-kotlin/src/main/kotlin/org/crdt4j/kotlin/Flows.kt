@@ -9,6 +9,7 @@ import kotlinx.coroutines.flow.conflate
 import kotlinx.coroutines.flow.distinctUntilChanged
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.flowOn
+import org.crdt4j.crdt.ValueChange
 import org.crdt4j.replica.Handle
 import org.crdt4j.replica.LiveView
 import org.crdt4j.replica.Replica
@@ -26,11 +27,11 @@ import org.crdt4j.spaces.sync.SyncStatus
  * complete. A slow collector gets the latest value, and never delays a writer.
  */
 public fun <V : Any> Handle<V, *>.snapshots(): Flow<V> =
-    reading({ changed -> onChange { changed() } }) { current() }.distinctUntilChanged()
+    reading({ changed -> onChange { changed() } }) { current() }.distinctUntilChanged(::haveSameContent)
 
 /** Returns a flow of the document as a data class or a record, with null while it does not [exist][ReplicatedDocument.exists]. */
 public fun <T : Any> ReplicatedDocument.watch(type: KClass<T>): Flow<T?> =
-    reading({ changed -> onChange { changed() } }) { find(type) }.distinctUntilChanged()
+    reading({ changed -> onChange { changed() } }) { find(type) }.distinctUntilChanged(::haveSameContent)
 
 /** Returns a flow of the document as a [T], with null while it does not [exist][ReplicatedDocument.exists]. */
 public inline fun <reified T : Any> ReplicatedDocument.watch(): Flow<T?> = watch(T::class)
@@ -57,6 +58,9 @@ public fun Space.reports(): Flow<SyncReport> = latest<SyncReport> { listener -> 
 
 /** Returns a flow of one report for all spaces of this client. It may skip short-lived reports. */
 public fun Spaces.reports(): Flow<SyncReport> = latest<SyncReport> { listener -> sync().onReport { listener(it) } }
+
+/* The equals of an application may compare only an id. */
+private fun haveSameContent(one: Any?, other: Any?): Boolean = ValueChange.between(listOf(one), listOf(other)) == null
 
 @Suppress("UNCHECKED_CAST") // a view and its snapshot have the same public type
 private fun <T> snapshotOf(result: T): T = if (result is LiveView) result.snapshot() as T else result

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.internal;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.crdt4j.platform.PerClass;
+import org.crdt4j.platform.Reflection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a value has changed. The {@code equals} of an application cannot decide that, since it may compare only an id.
+ *
+ * <p>Records and data classes are compared by component, collections and arrays by element, and other classes of the application by field.
+ * The {@code equals} of such a class has to agree only if some of its fields are transient or cannot be read. The keys of a map are found by
+ * their {@code equals}. Thread-safe.
+ */
+@SuppressWarnings("ReferenceEquality") // most unchanged values are the same object
+public final class Contents {
+
+    /* Values that are nested deeper, such as those that contain themselves, count as different. */
+    private static final int MAX_DEPTH = 200;
+
+    private static final int HASHED_LEVELS = 4;
+
+    /** The readers of the parts of a class, and whether these are all of its state. */
+    private record Parts(List<Function<Object, @Nullable Object>> readers, boolean areAll, boolean isRecord) {}
+
+    private static final Parts OPAQUE = new Parts(List.of(), false, false);
+
+    private static final PerClass<Parts> PARTS = new PerClass<>() {
+        @Override
+        protected Parts computeValue(Class<?> type) {
+            if (type.isArray() || Enum.class.isAssignableFrom(type) || Reflection.isOfPlatform(type)) {
+                return OPAQUE;
+            }
+            try {
+                return RecordType.describes(type) ? componentsOf(type) : fieldsOf(type);
+            } catch (IllegalArgumentException unusable) { // a record with a custom codec need not be accessible
+                return fieldsOf(type);
+            }
+        }
+    };
+
+    private record Key(@Nullable Object value, int depth) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Key key && areSame(value, key.value, depth);
+        }
+
+        @Override
+        public int hashCode() {
+            return hashOf(value, HASHED_LEVELS);
+        }
+    }
+
+    private Contents() {}
+
+    /** Returns whether two values have the same content. */
+    public static boolean areSame(@Nullable Object one, @Nullable Object other) {
+        return areSame(one, other, 0);
+    }
+
+    /** Returns a key for a hash table, which equals the keys of the values with the same content. */
+    public static Object keyOf(@Nullable Object value) {
+        return value instanceof String || value instanceof Integer ? value : new Key(value, 0);
+    }
+
+    private static boolean areSame(@Nullable Object one, @Nullable Object other, int depth) {
+        if (one == other || one == null || other == null || depth > MAX_DEPTH) {
+            return one == other;
+        }
+        if (one instanceof String) {
+            return one.equals(other);
+        }
+        Parts parts = PARTS.get(one.getClass());
+        if (!parts.isRecord && isContainer(one)) {
+            return haveSameElements(one, other, depth + 1);
+        }
+        if (parts == OPAQUE || one.getClass() != other.getClass()) {
+            return parts == OPAQUE && one.equals(other);
+        }
+        for (Function<Object, @Nullable Object> reader : parts.readers) {
+            if (!areSame(reader.apply(one), reader.apply(other), depth + 1)) {
+                return false;
+            }
+        }
+        return parts.areAll || one.equals(other);
+    }
+
+    private static boolean isContainer(Object value) {
+        return value instanceof Optional
+                || value instanceof Collection
+                || value instanceof Map
+                || value instanceof Map.Entry
+                || value.getClass().isArray();
+    }
+
+    private static boolean haveSameElements(Object one, Object other, int depth) {
+        if (one instanceof Optional<?> first) {
+            return other instanceof Optional<?> second && areSame(first.orElse(null), second.orElse(null), depth);
+        }
+        if (one instanceof Collection<?> first) {
+            return other instanceof Collection<?> second
+                    && (first instanceof Set) == (second instanceof Set)
+                    && first.size() == second.size()
+                    && (areInSameOrder(first, second, depth)
+                            || (first instanceof Set && countsOf(first, depth).equals(countsOf(second, depth))));
+        }
+        if (one instanceof Map<?, ?> first) {
+            return other instanceof Map<?, ?> second && haveSameEntries(first, second, depth);
+        }
+        if (one instanceof Map.Entry<?, ?> first) {
+            return other instanceof Map.Entry<?, ?> second
+                    && areSame(first.getKey(), second.getKey(), depth)
+                    && areSame(first.getValue(), second.getValue(), depth);
+        }
+        if (one instanceof Object[] first && other instanceof Object[] second) {
+            return first.length == second.length && areInSameOrder(Arrays.asList(first), Arrays.asList(second), depth);
+        }
+        return Objects.deepEquals(one, other);
+    }
+
+    private static boolean areInSameOrder(Collection<?> one, Collection<?> other, int depth) {
+        Iterator<?> others = other.iterator();
+        for (Object element : one) {
+            if (!areSame(element, others.next(), depth)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Map<Key, Integer> countsOf(Collection<?> elements, int depth) {
+        Map<Key, Integer> counts = new HashMap<>();
+        elements.forEach(element -> counts.merge(new Key(element, depth), 1, Integer::sum));
+        return counts;
+    }
+
+    private static boolean haveSameEntries(Map<?, ?> one, Map<?, ?> other, int depth) {
+        if (one.size() != other.size()) {
+            return false;
+        }
+        try {
+            for (Map.Entry<?, ?> entry : one.entrySet()) {
+                Object value = other.get(entry.getKey());
+                if (!areSame(entry.getValue(), value, depth) || (value == null && !other.containsKey(entry.getKey()))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (ClassCastException
+                | NullPointerException foreignKey) { // as a map may answer a key that it cannot hold
+            return false;
+        }
+    }
+
+    private static int hashOf(@Nullable Object value, int levels) {
+        if (value == null || levels == 0) {
+            return 0;
+        }
+        Parts parts = PARTS.get(value.getClass());
+        if (!parts.isRecord && isContainer(value)) {
+            return hashOfElements(value, levels - 1);
+        }
+        int hash = parts == OPAQUE ? value.hashCode() : 0;
+        for (Function<Object, @Nullable Object> reader : parts.readers) {
+            hash = 31 * hash + hashOf(reader.apply(value), levels - 1);
+        }
+        return hash;
+    }
+
+    private static int hashOfElements(Object container, int levels) {
+        if (container instanceof Optional<?> optional) {
+            return hashOf(optional.orElse(null), levels);
+        }
+        if (container instanceof Map<?, ?> map) {
+            return map.values().stream()
+                    .mapToInt(value -> hashOf(value, levels))
+                    .sum();
+        }
+        if (container instanceof Map.Entry<?, ?> entry) {
+            return hashOf(entry.getKey(), levels);
+        }
+        if (container instanceof Object[] array) {
+            return hashOfElements(Arrays.asList(array), levels);
+        }
+        if (!(container instanceof Collection<?> elements)) {
+            return Arrays.deepHashCode(new Object[] {container});
+        }
+        int hash = 0;
+        for (Object element : elements) {
+            hash = (elements instanceof Set ? hash : 31 * hash) + hashOf(element, levels);
+        }
+        return hash;
+    }
+
+    private static Parts componentsOf(Class<?> type) {
+        List<Function<Object, @Nullable Object>> readers = new ArrayList<>();
+        RecordType.of(type).parts().forEach(part -> readers.add(part::valueIn));
+        return new Parts(readers, true, true);
+    }
+
+    private static Parts fieldsOf(Class<?> type) {
+        List<Function<Object, @Nullable Object>> readers = new ArrayList<>();
+        boolean areAll = true;
+        Class<?> each = type;
+        for (; !Reflection.isOfPlatform(each); each = each.getSuperclass()) {
+            for (Field field : each.getDeclaredFields()) {
+                if (Modifier.isStatic(field.getModifiers())) {
+                    continue;
+                }
+                if (Modifier.isTransient(field.getModifiers())
+                        || field.isSynthetic()
+                        || !Reflection.trySetAccessible(field)) {
+                    areAll = false;
+                } else {
+                    readers.add(instance -> valueOf(field, instance));
+                }
+            }
+        }
+        return readers.isEmpty() ? OPAQUE : new Parts(readers, areAll && each == Object.class, false);
+    }
+
+    private static @Nullable Object valueOf(Field field, Object instance) {
+        try {
+            return field.get(instance);
+        } catch (IllegalAccessException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}
