@@ -274,12 +274,7 @@ final class Component {
             advice.onMerging(field, merging);
             isAdvised = true;
         }
-        boolean mayNeedDefaults = kotlinDefault != null
-                || (isRecord && !optional && !RecordType.isRecord(field.form().type()));
-        if (mayNeedDefaults
-                && after != null
-                && places.stream().noneMatch(place -> place.has(kind))
-                && writesDefaults(places, before, after, record, edits)) {
+        if (after != null && isUnwritten(places) && writesDefaults(places, before, after, record, edits)) {
             return;
         }
         if (Contents.areSame(before, after)) {
@@ -315,25 +310,33 @@ final class Component {
         return kotlinDefault != null && !kotlinDefault.isEqualTo(argumentOf(withoutKotlinDefault(depth)), record);
     }
 
-    /** Adds the edits that an absent field needs because of a {@link KotlinDefault}, and returns whether they are all that it needs. */
+    /* Only registers and nested records have defaults that another version of the record can change. */
+    private boolean isUnwritten(List<Place> places) {
+        if (kind == Kind.REGISTER) {
+            return places.stream().allMatch(place -> place.storedValue() == null);
+        }
+        return isRecord && !optional && !field.isAt(places);
+    }
+
+    /** Adds the edits that store the defaults of an absent field as initial values, and returns whether they are all that it needs. */
     private boolean writesDefaults(
             List<Place> places, @Nullable Object before, Object after, Object record, List<Runnable> edits) {
         Place place = places.get(0);
         boolean isUnchanged = Contents.areSame(before, after);
         if (kind == Kind.REGISTER) {
-            if (isUnchanged && hasOtherKotlinDefault(record, 0)) {
-                Object content = content(after);
-                Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
-                place.document().admit(stored);
-                edits.add(() -> place.assignInitial(stored));
+            if (isUnchanged) {
+                writeDefault(places, after, record, edits);
             }
             return isUnchanged;
         }
         if (whereAbsent != null) {
-            return false;
+            if (isUnchanged && Contents.areSame(after, whereAbsent)) {
+                field.initialize(place, whereAbsent, edits);
+            }
+            return isUnchanged;
         }
         if (!hasOtherKotlinDefault(record, place.names().size())) {
-            field.document(places, before, after, edits); // the nested class may have defaults of its own
+            field.document(places, before, after, edits);
         } else if (before == null || before instanceof Refused || !canInitialize(before)) {
             field.document(places, null, after, edits);
         } else {
@@ -341,6 +344,30 @@ final class Component {
             field.compare(places, before, after, edits);
         }
         return true;
+    }
+
+    /* Any other unchanged value is that of an older copy, whose field has been removed since. Releases up to 0.3.0 cannot read a stored null. */
+    private void writeDefault(List<Place> places, Object value, Object record, List<Runnable> edits) {
+        Object content = content(value);
+        boolean isDefault = content != null && Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse);
+        boolean hasOtherKind =
+                places.stream().flatMap(place -> place.kinds().stream()).anyMatch(any -> any != kind);
+        if ((isDefault && !hasOtherKind) || hasOtherKotlinDefault(record, 0)) {
+            Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
+            places.get(0).document().admit(stored);
+            edits.add(() -> Copies.assignInitial(places.get(0), history.earlyName(), stored));
+        }
+    }
+
+    /** Returns whether a value may have been read from an absent field. */
+    boolean mayBeDefault(@Nullable Object value) {
+        if (kotlinDefault != null) {
+            return true;
+        }
+        if (whereAbsent == null && isRecord && !optional) {
+            return value != null && nested().hasOnlyDefaults(value);
+        }
+        return Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse);
     }
 
     /** Returns whether {@link #initialize} writes all of a value. */

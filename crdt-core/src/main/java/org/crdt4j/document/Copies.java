@@ -49,6 +49,16 @@ final class Copies {
         notesOf(copies.subList(1, copies.size())).forEach(note -> note.assign(List.copyOf(names)));
     }
 
+    /** Assigns an initial value to a register, and to its copy if it needs one under another name. */
+    static void assignInitial(Place original, @Nullable String copyName, Object value) {
+        original.assignInitial(value);
+        if (copyName != null && !copyName.equals(original.lastName())) {
+            Place copy = original.beside(copyName);
+            copy.assignInitial(value);
+            noteOf(copy).assignInitial(List.of(original.lastName(), copyName));
+        }
+    }
+
     /** Notes that a field which is no register stands for one with another name, unless that is noted already. */
     static void noteOnlyName(Place field, String otherName) {
         Place note = field.beside(noteOf(otherName));

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -54,6 +55,9 @@ public final class Document
 
     /** The maximum number of names in a path. */
     public static final int MAX_DEPTH = 16;
+
+    /** An empty field that lets a document exist whose record has only nulls and empty parts. No key of a map or of JSON gets this kind. */
+    static final Field WRITTEN = new Field("@written", Kind.MULTI_VALUE);
 
     private static final CausalType<Document, DotMap<Field, KeyStore<FieldStore>>, MapChange<Path, Optional<Object>>>
             TYPE = new CausalType<>("document", DotMap.empty(), Document::new, new DocumentFormat(0));
@@ -232,7 +236,7 @@ public final class Document
     private Causal<DotMap<Field, KeyStore<FieldStore>>> writeDifferences(
             Policy<?> policy, Object before, Object after) {
         List<Runnable> edits = new ArrayList<>();
-        bound(policy).compare(this, List.of(), before, after, edits);
+        bound(policy).compare(this, before, after, edits);
         return inOneDelta(() -> edits.forEach(Runnable::run));
     }
 
@@ -351,6 +355,10 @@ public final class Document
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <T> T cast(Object live) {
         return (T) live;
+    }
+
+    HybridTimestamp nextTimestamp(HybridTimestamp seen) {
+        return replicaContext().nextTimestamp(seen);
     }
 
     /* refuses a value that could not be sent, before any field is changed */

@@ -2,19 +2,24 @@
 package org.crdt4j.document;
 
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.DotStore.Owner;
+import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.flag.EnableWinsFlag;
@@ -124,7 +129,24 @@ public final class FieldObject<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     public @Nullable Object change(FieldStore before, FieldStore after) {
-        return over(after).change(content(before), content(after));
+        return over(after).change(content(before), content(kind == Kind.REGISTER ? withoutLostDefaults(after) : after));
+    }
+
+    /* Nobody has chosen an initial value over the one that wins, so it is not reported as overruled. */
+    @SuppressWarnings("unchecked") // the store of a register
+    private static FieldStore withoutLostDefaults(FieldStore register) {
+        DotFun<Stamped<Object>> writes = (DotFun<Stamped<Object>>) register.content();
+        if (writes.size() < 2) {
+            return register;
+        }
+        int newest = LastWriterWins.newest(writes);
+        Set<Dot> lost = new HashSet<>();
+        for (int index = 0; index < writes.size(); index++) {
+            if (index != newest && writes.value(index).time().equals(Place.INITIAL_TIME)) {
+                lost.add(writes.dot(index));
+            }
+        }
+        return new FieldStore(Kind.REGISTER, writes.keepingDots(dot -> !lost.contains(dot)));
     }
 
     @Override

@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The default of a parameter of a data class, which is the value of the component while its field is absent.
  *
- * <p>Such a default is an expression, such as {@code Instant.now()}, and may have another value at each read. So a write leaves the field
- * absent only if a Java record without a default would read the same value. Otherwise it stores the default as an initial value, which loses
- * to every concurrent assignment, as an absent field does.
+ * <p>Such a default is an expression, such as {@code Instant.now()}, and may have another value at each read. So a write stores it as
+ * an initial value even if it differs from the one that was read before, and stores a null unless the default is null too.
  *
  * @param owner the data class
  * @param part the component

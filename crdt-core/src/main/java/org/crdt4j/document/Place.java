@@ -316,7 +316,15 @@ public final class Place {
             });
         }
         return document.updateAt(
-                names, Kind.REGISTER, (LastWriterWinsRegister<Object> register) -> register.assign(value));
+                names,
+                Kind.REGISTER,
+                (LastWriterWinsRegister<Object> register) -> register.assign(value, timeAfter(register)));
+    }
+
+    /* A clock that stands at the epoch, as in many tests, would give the time of initial values. */
+    private HybridTimestamp timeAfter(LastWriterWinsRegister<?> register) {
+        return document.nextTimestamp(
+                register.time().filter(time -> time.compareTo(INITIAL_TIME) > 0).orElse(INITIAL_TIME));
     }
 
     /**

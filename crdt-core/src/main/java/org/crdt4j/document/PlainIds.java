@@ -13,7 +13,7 @@ final class PlainIds {
 
     private final Map<String, Map<?, ?>> items = new HashMap<>();
 
-    /* an id that equals its default has no field, and is null here */
+    /* release 0.4.0 stored no field for an id that equals its default, so it is null here */
     private final Map<@Nullable Object, String> names = new HashMap<>();
 
     private @Nullable Object idField;

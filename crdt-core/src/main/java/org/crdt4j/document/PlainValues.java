@@ -133,7 +133,8 @@ public final class PlainValues {
         List<Entry> entries = new ArrayList<>(map.size());
         Map<String, Integer> alike = new HashMap<>();
         map.forEach((key, value) -> {
-            if (!isUnknown(value) && !(key instanceof Field field && Copies.isNote(field))) {
+            if (!isUnknown(value)
+                    && !(key instanceof Field field && (Copies.isNote(field) || field.equals(Document.WRITTEN)))) {
                 entries.add(new Entry(key, of(key, depth), of(value, depth)));
             }
         });

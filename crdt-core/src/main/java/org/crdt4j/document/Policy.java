@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.PerClass;
@@ -47,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The field of a component may be absent, for instance because a new version of the record has added the component. Then the component
  * is empty if it is an {@code Optional}, a set, a list, a map or a text, 0 if it is a counter, off if it is a flag, and a record with its
  * own defaults if it is a nested document. A register has the default set by {@link #orElse} or {@link OrElse}; without one, it is the zero
- * of its primitive class, or null. A default takes no space: writing it to an absent field writes nothing. A null represents an absent
+ * of its primitive class, or null. A write stores a default too, as a value that loses to every concurrent assignment. A null represents an absent
  * field and removes the field, but only if null is the default; otherwise null is refused. An enum constant that this version does not have
  * stays in the document; the component is then read as if the field were absent, and such elements of a set, a list
  * or a map are left out, and kept when the others are written.
@@ -395,8 +396,21 @@ public final class Policy<R extends Record> {
     }
 
     /* adds the edits that change `before`, which may be Refused, to `after` */
-    void compare(Document root, List<String> at, Object before, Object after, List<Runnable> edits) {
-        compareAll(root, List.of(at), before, after, edits);
+    void compare(Document root, Object before, Object after, List<Runnable> edits) {
+        compareAll(root, List.of(List.of()), before, after, edits);
+        if (root.isVacant() && Contents.areSame(before, after) && !hasOnlyDefaults(after)) {
+            edits.clear(); // an unchanged copy does not bring a deleted document back
+            return;
+        }
+        edits.add(() -> {
+            if (root.isVacant()) {
+                root.updateField(Document.WRITTEN, mark -> {});
+            }
+        });
+    }
+
+    boolean hasOnlyDefaults(Object record) {
+        return components.stream().allMatch(component -> component.mayBeDefault(component.get(record)));
     }
 
     /** Like {@link #compare}, for a record that can be stored under several paths. */
@@ -411,7 +425,8 @@ public final class Policy<R extends Record> {
                     : component.get(before);
             component.compare(root, paths, usesEarlyNames, old, after, edits);
         }
-        if (edits.size() > earlierEdits && documents.stream().allMatch(Document::isVacant)) {
+        if ((edits.size() > earlierEdits || paths.get(0).isEmpty())
+                && documents.stream().allMatch(Document::isVacant)) {
             history.standIns()
                     .forEach((name, value) ->
                             writeStandIn(Place.all(root, paths, List.of(name)).get(0), value, edits));

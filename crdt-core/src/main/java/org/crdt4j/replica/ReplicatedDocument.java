@@ -60,8 +60,8 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Returns whether the document has a field at this replica. It has none before its first write and after {@link #delete}. A record whose
-     * components all have their defaults writes no field.
+     * Returns whether the document has a field at this replica. It has none before its first write and after {@link #delete}. It has one after
+     * the write of any record.
      */
     public boolean exists() {
         return object.read(document -> !document.isVacant());

@@ -286,8 +286,8 @@ class ListsByIdTest extends TwoWriters {
         List<MapChange<Path, Optional<Object>>> ofRemoval = List.copyOf(atAnn);
         exchange();
 
-        assertEquals(Set.of(done), atBob.get(0).added().keySet());
-        assertEquals(Map.of(), atBob.get(0).updated());
+        assertEquals(Set.of(done), atBob.get(0).updated().keySet());
+        assertEquals(Map.of(), atBob.get(0).added());
         assertTrue(atBob.get(1).removed().keySet().containsAll(Set.of(item, done)), atBob::toString);
         assertEquals(ofRemoval, atAnn);
         assertTrue(atAnn.get(0).removed().containsKey(item));

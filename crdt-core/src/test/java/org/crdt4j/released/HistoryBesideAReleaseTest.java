@@ -16,6 +16,11 @@ class HistoryBesideAReleaseTest {
         released.receive(today.messages());
     }
 
+    /* The release stores a false only over a true, and today's version always stores it. */
+    private static String withoutDefault(String plain) {
+        return plain.replaceFirst("active=false(, )?", "");
+    }
+
     private void assertSame(AnyJobs expected, AnyJobs actual, String document) {
         assertEquals(expected.record(document), actual.record(document), document);
         assertEquals(expected.locationByPath(document), actual.locationByPath(document), document);
@@ -46,7 +51,8 @@ class HistoryBesideAReleaseTest {
 
                 assertSame(notUpgraded, today, document);
                 assertSame(notUpgraded, released, document);
-                assertEquals(notUpgraded.plain(document), today.plain(document), document);
+                assertEquals(
+                        withoutDefault(notUpgraded.plain(document)), withoutDefault(today.plain(document)), document);
             }
         }
     }

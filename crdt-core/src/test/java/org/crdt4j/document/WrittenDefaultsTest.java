@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Test;
+
+/** A write stores the values that equal their defaults too. */
+final class WrittenDefaultsTest extends TwoWriters {
+
+    record Sound(int volume) {}
+
+    record Options(
+            @OrElse("light") String theme,
+            boolean muted,
+            Sound sound,
+            @MergeByKey Map<String, Sound> rooms) {}
+
+    record LaterSound(@OrElse("5") int volume) {}
+
+    record LaterOptions(
+            @OrElse("dark") String theme,
+            @OrElse("true") boolean muted,
+            LaterSound sound,
+            @MergeByKey Map<String, LaterSound> rooms) {}
+
+    record Blank(
+            String note,
+            Optional<Sound> sound,
+            Set<String> tags,
+            @MergeAs(Kind.COUNTER) int visits) {}
+
+    private static final Options DEFAULTS = new Options("light", false, new Sound(0), Map.of());
+
+    @Test
+    void laterVersionWithOtherDefaults_readsWhatWasSaved() {
+        bothHave(new Options("light", false, new Sound(0), Map.of("hall", new Sound(0))));
+
+        assertEquals(
+                new LaterOptions("light", false, new LaterSound(0), Map.of("hall", new LaterSound(0))),
+                bob.read(LaterOptions.class));
+    }
+
+    @Test
+    void updateThatReturnsTheDefaults_createsTheDocument_andASecondOneWritesNothing() {
+        ann.update(Options.class, it -> DEFAULTS);
+        VersionVector written = dublin.version();
+        ann.update(Options.class, it -> DEFAULTS);
+        exchange();
+
+        assertEquals(Optional.of(DEFAULTS), bob.find(Options.class));
+        assertEquals(written, dublin.version());
+    }
+
+    @Test
+    void recordOfNullsAndEmptyParts_isFound_andHasNoFieldInJson() {
+        Blank blank = new Blank(null, Optional.empty(), Set.of(), 0);
+        bothHave(blank);
+        assertEquals(Optional.of(blank), bob.find(Blank.class));
+        assertEquals(Map.of(), bob.toMap());
+
+        ann.delete();
+        ann.write(new Blank("call", Optional.empty(), Set.of(), 0));
+        ann.write(blank);
+        assertEquals(Optional.of(blank), ann.find(Blank.class));
+    }
+
+    @Test
+    void storedDefault_losesToAnEarlierAssignment_whoseListenersHearNothingOfIt() {
+        Replica oslo = Replica.builder("oslo").listenerExecutor(Runnable::run).open();
+        Options chosen = new Options("blue", true, new Sound(9), Map.of());
+        oslo.document("shared").write(chosen);
+        List<Object> heard = new ArrayList<>();
+        oslo.document("shared").onChange(heard::add);
+
+        ann.write(DEFAULTS);
+        dublin.deltasSince(oslo.version()).forEach(oslo::receive);
+        oslo.deltasSince(dublin.version()).forEach(dublin::receive);
+
+        assertAgreeOn(chosen);
+        assertEquals(List.of(), heard);
+    }
+
+    @Test
+    void nullThatClearsAField_losesToAnEarlierAssignment() {
+        bothHave(new Blank("call", Optional.empty(), Set.of(), 0));
+        Blank reworded = new Blank("write", Optional.empty(), Set.of(), 0);
+        ann.write(reworded);
+        bob.write(new Blank(null, Optional.empty(), Set.of(), 0));
+
+        assertAgreeOn(reworded);
+    }
+
+    @Test
+    void unchangedCopy_doesNotBringADeletedDocumentBack() {
+        Options copy = new Options("blue", false, new Sound(0), Map.of());
+        ann.write(copy);
+        ann.delete();
+        ann.write(copy, copy);
+
+        assertFalse(ann.exists());
+    }
+}
