@@ -69,6 +69,15 @@ record Advice(Class<?> owner, String subject) {
                         + " otherwise declare its default with @OrElse");
     }
 
+    /** Logs that the constructor of a record has refused a stored instance. */
+    void onRefusal() {
+        once(
+                "refused",
+                "cannot be built from what a document holds. Such an instance is left out where it may be absent, and is kept when the"
+                        + " rest is written. That is expected after one replica has removed it while another changed it. Call"
+                        + " hiddenParts of the document for the places and the reasons");
+    }
+
     /** Logs that a component is not stored under its first name. */
     void onContestedName(String storedName) {
         once(

@@ -173,8 +173,10 @@ final class Component {
         if (history.isContested()) {
             advice.onContestedName(storedName());
         }
-        Optional<Object> found = field.read(documents, history.names(), depth);
-        if (found.isPresent() && !(optional && Refused.isRemainder(found.get()))) {
+        Optional<Object> found = isRecord && !optional
+                ? field.readRequired(documents, history.names(), depth)
+                : field.read(documents, history.names(), depth);
+        if (found.isPresent()) {
             Object value = found.get();
             if (kind == Kind.REGISTER && field.isNull(value)) {
                 return part.type().isPrimitive() || optional ? orElse : null;
@@ -188,6 +190,16 @@ final class Component {
             advice.onIgnoredDefault(history.whereAbsent());
         }
         return kotlinDefault != null ? KotlinDefault.PENDING : withoutKotlinDefault(depth);
+    }
+
+    /** Returns a value that was read, or the empty value in the place of a refused record that may be absent. */
+    @Nullable
+    Object unlessHidden(@Nullable Object read) {
+        return read instanceof Refused && mayBeHidden() ? orElse : read;
+    }
+
+    boolean mayBeHidden() {
+        return optional;
     }
 
     /** Returns what a Java record without a history reads from an absent field, which may be {@link Refused}. */
@@ -221,27 +233,37 @@ final class Component {
         return isRecord;
     }
 
-    /** Returns whether this component is null or zero only because it has neither a field nor a declared default. */
+    /** Returns whether this is a register or a nested record for whose absent field nothing is declared. */
+    boolean lacksDefault() {
+        if (whereAbsent != null || kotlinDefault != null || optional) {
+            return false;
+        }
+        return isRecord
+                || (kind == Kind.REGISTER
+                        && (orElse == null || orElse.equals(field.form().zero())));
+    }
+
+    /** Returns whether this component is null or zero only because it has neither a readable field nor a declared default. */
     boolean lacksValue(List<Document> documents) {
-        return kind == Kind.REGISTER
-                && whereAbsent == null
-                && kotlinDefault == null
-                && (orElse == null || orElse.equals(field.form().zero()))
+        return !isRecord
+                && lacksDefault()
                 && field.read(documents, history.names(), 1).isEmpty();
     }
 
-    /** Returns whether this component was read as null, although it cannot be null, because its field is absent. */
-    boolean lacksField(@Nullable Object read, List<Document> documents) {
-        if (read != null || !part.excludesNull() || field.isIn(documents, history.names())) {
-            return false;
-        }
-        if (!documents.stream().allMatch(Document::isVacant)) {
-            advice.once(
-                    "remainder",
-                    "has no value in a document, so its data class counts as absent there. That is expected after one replica has removed"
-                            + " it while another changed it. If the parameter was added or renamed, give it a default or a ClassHistory");
-        }
-        return true;
+    /** Returns whether a register is stored with a constant or a class that this version does not have. */
+    boolean isUnknownIn(List<Document> documents) {
+        return lacksValue(documents)
+                && field.isIn(documents, history.names())
+                && !field.isEmptyIn(documents, history.names());
+    }
+
+    /** Returns whether this is a register whose field no write of the record removes. */
+    boolean isNeverCleared() {
+        return isPlainRegister() && (orElse != null || part.excludesNull());
+    }
+
+    boolean excludesNull() {
+        return part.excludesNull();
     }
 
     static boolean isEmpty(Object value) {
@@ -291,7 +313,7 @@ final class Component {
             field.initialize(places.get(0), whereAbsent, edits);
         }
         Object added = optional && content(before) == null ? content(after) : null;
-        if (added != null && field.replacesRemainder(places, added, edits)) {
+        if (added != null && field.replacesHidden(places, added, edits)) {
             return;
         }
         if (kind == Kind.REGISTER && history.earlyName() != null) {

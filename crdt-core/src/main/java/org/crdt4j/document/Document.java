@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,6 +62,8 @@ public final class Document
 
     private static final CausalType<Document, DotMap<Field, KeyStore<FieldStore>>, MapChange<Path, Optional<Object>>>
             TYPE = new CausalType<>("document", DotMap.empty(), Document::new, new DocumentFormat(0));
+
+    private int updates;
 
     /**
      * Creates a document without fields.
@@ -124,17 +127,25 @@ public final class Document
     /** Like {@link #read(Class)}, for a record or a Kotlin data class. */
     @InternalApi
     public <T> T readAny(Class<T> type) {
-        return type.cast(ItemForm.accepted(bound(Policy.ofAny(type)).readOrRefusal(List.of(this), 1)));
+        return type.cast(Refused.accepted(bound(Policy.ofAny(type)).readOrRefusal(List.of(this), 1)));
     }
 
-    /** Like {@link #readAny}, but empty if the document is vacant, or has only what a concurrent removal has left of a data class. */
+    /** Like {@link #readAny}, but empty if the document is vacant, or has only what a concurrent removal has left of the record. */
     @InternalApi
     public <T> Optional<T> findAny(Class<T> type) {
         Policy<?> policy = bound(Policy.ofAny(type));
         Object read = isVacant() ? null : policy.readOrRefusal(List.of(this), 1);
         return read == null || Refused.isRemainder(read)
                 ? Optional.empty()
-                : Optional.of(type.cast(ItemForm.accepted(read)));
+                : Optional.of(type.cast(Refused.accepted(read)));
+    }
+
+    /** Returns the nested records and the items that reading leaves out, each with its reason. A cause is what a constructor has thrown. */
+    @InternalApi
+    public Map<Path, IllegalStateException> hiddenParts(Policy<?> policy) {
+        Map<Path, IllegalStateException> reasons = new LinkedHashMap<>();
+        HiddenParts.in(bound(policy).components(), this).forEach((path, part) -> reasons.put(path, part.reason()));
+        return reasons;
     }
 
     /** Returns a record that was read, or a copy if it is a Kotlin data class with a {@code var}, which the application may assign. */
@@ -293,6 +304,7 @@ public final class Document
     }
 
     <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAt(List<String> names, Kind kind, Consumer<T> mutators) {
+        updates++;
         String name = names.get(0);
         if (names.size() == 1) {
             return updateKey(new Field(name, kind), field -> field.update(live -> mutators.accept(cast(live))));
@@ -355,6 +367,11 @@ public final class Document
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <T> T cast(Object live) {
         return (T) live;
+    }
+
+    /* returns a number that changes with each change by path that outlasts a concurrent removal */
+    int updates() {
+        return updates;
     }
 
     HybridTimestamp nextTimestamp(HybridTimestamp seen) {

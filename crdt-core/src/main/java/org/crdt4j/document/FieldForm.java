@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.counter.ResettableCounter;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
@@ -66,6 +67,12 @@ record FieldForm(
                 : valueOfAll(liveIn(documents, names, kind), names.get(0), depth);
     }
 
+    /** Like {@link #read(List, List, int)}, for a nested record that cannot be absent. It is read even if a removal has left only a part. */
+    Optional<Object> readRequired(List<Document> documents, List<String> names, int depth) {
+        List<Document> nested = documentsIn(documents, names);
+        return nested.isEmpty() ? Optional.empty() : Optional.of(nested().readOrRefusal(nested, depth + 1));
+    }
+
     private static List<Object> liveIn(List<Document> documents, List<String> names, Kind kind) {
         List<Object> fields = storedIn(documents, names, kind);
         if (kind != Kind.REGISTER || documents.size() * names.size() == 1) {
@@ -99,6 +106,19 @@ record FieldForm(
         return !storedIn(documents, names, kind).isEmpty();
     }
 
+    /** Returns whether there is a field, but only one without content. */
+    boolean isEmptyIn(List<Document> documents, List<String> names) {
+        List<Object> fields = storedIn(documents, names, kind);
+        return !fields.isEmpty() && fields.stream().allMatch(field -> ((CausalCrdt<?, ?>) field).isVacant());
+    }
+
+    /** Returns the nested documents with some names in some documents. */
+    static List<Document> documentsIn(List<Document> documents, List<String> names) {
+        return storedIn(documents, names, Kind.DOCUMENT).stream()
+                .map(Document.class::cast)
+                .toList();
+    }
+
     boolean isAt(List<Place> places) {
         return places.stream().anyMatch(place -> place.has(kind));
     }
@@ -113,9 +133,7 @@ record FieldForm(
         }
         List<Document> documents = fields.stream().map(Document.class::cast).toList();
         return Optional.of(
-                entries != null
-                        ? entries.read(documents, name, depth + 1)
-                        : nested().readOrRefusal(documents, depth + 1));
+                entries != null ? entries.read(documents, name, depth + 1) : nested().readPart(documents, depth + 1));
     }
 
     /** Returns the value of a live field that is not a document. */
@@ -269,20 +287,28 @@ record FieldForm(
             edits.add(() -> place.touch(Kind.DOCUMENT));
         }
         if (entries != null) {
-            Map<?, ?> old = (Map<?, ?>) Refused.contentOf(before);
-            entries.compare(places, old == null ? Map.of() : old, (Map<?, ?>) after, edits);
+            entries.compare(places, before == null ? Map.of() : (Map<?, ?>) before, (Map<?, ?>) after, edits);
             return;
         }
         Object old = before != null ? before : nested().absent(place.names().size() + 1);
         nested().compareAll(place.document(), Place.pathsOf(places), old, after, edits);
     }
 
-    /** Returns whether a field has {@linkplain Refused#isRemainder a remainder}, and if so adds the edits that put a new record in its place. */
-    boolean replacesRemainder(List<Place> places, Object record, List<Runnable> edits) {
+    /**
+     * Returns whether a field has a hidden record, and if so adds the edits that put a new record in its place.
+     *
+     * @throws IllegalStateException if the hidden record {@linkplain NeededValues has to be kept}
+     */
+    boolean replacesHidden(List<Place> places, Object record, List<Runnable> edits) {
         if (kind != Kind.DOCUMENT
-                || !RecordType.isDataClass(form.type())
-                || !Refused.isRemainder(read(places).orElse(null))) {
+                || !RecordType.describes(form.type())
+                || !(read(places).orElse(null) instanceof Refused hidden)) {
             return false;
+        }
+        if (!hidden.isRemainder()) {
+            new NeededValues(nested()).checkReplaceable(places.get(0), hidden, record);
+            document(places, hidden, record, edits);
+            return true;
         }
         document(places, null, record, new ArrayList<>()); // only checks, since the edits depend on what is stored
         edits.add(() -> {

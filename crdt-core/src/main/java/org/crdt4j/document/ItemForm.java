@@ -60,25 +60,15 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
         return named;
     }
 
-    /** Returns the items of a list that was read, which may be absent or {@link Refused}, by name and in their order. */
+    /** Returns the items of a list that was read, which may be absent, by name and in their order. */
     Map<String, Object> byName(@Nullable Object read) {
         Map<String, Object> named = new LinkedHashMap<>();
         if (read instanceof List<?> items) {
             items.stream()
                     .filter(item -> id.get(item) != null) // a list of whole values can have such items
                     .forEach(item -> named.putIfAbsent(nameOf(item), item));
-        } else if (Refused.contentOf(read) instanceof Map<?, ?> items) {
-            items.forEach((name, item) -> named.put((String) name, item));
         }
         return named;
-    }
-
-    /** Returns an item or a list that was read, unless a record's constructor has refused it. */
-    static Object accepted(Object read) {
-        if (read instanceof Refused refused) {
-            throw refused.reason();
-        }
-        return read;
     }
 
     /** Returns the item that a document holds, which may be {@link Refused}; empty if it is only the remainder of a removed one. */
@@ -86,7 +76,7 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
         if (!StoredItems.isItem(fields)) {
             return Optional.empty();
         }
-        Object item = record.nested().readOrRefusal(List.of(fields), depth + 1);
+        Object item = record.nested().readPart(List.of(fields), depth + 1);
         if (!(item instanceof Refused) && (id.get(item) == null || !nameOf(item).equals(name))) {
             throw new IncompatibleTypeException("the item " + name + " of a list has " + id.get(item) + " as " + id
                     + ": the id of a list cannot change, and a new name of it has to be declared in a ClassHistory");
@@ -112,6 +102,8 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
             record.compare(place, before, after, edits);
         } else if (!stored.has(name)) {
             add(place, after, edits);
+        } else if (record.replacesHidden(List.of(place), after, edits)) {
+            edits.add(() -> place.at(StoredItems.ADDED.name()).assignMultiValue(id.storedName()));
         } else if (!Contents.areSame(read(stored.list(), name), Optional.of(after))) {
             record.compare(
                     place, null, after, edits); // the id has arrived since, so this merges like a concurrent addition

@@ -57,8 +57,8 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         }
         Map<String, Object> items = itemsOf(form, lists, depth);
         values.ifPresent(all -> all.forEach(value -> items.putIfAbsent(form.nameOf(value), value)));
-        Refused refused = Refused.ifAny(items.values(), items);
-        return Optional.of(refused != null ? refused : List.copyOf(items.values()));
+        items.values().removeIf(Refused.class::isInstance);
+        return Optional.of(List.copyOf(items.values()));
     }
 
     private Map<String, Object> itemsOf(ItemForm form, List<Object> lists, int depth) {
@@ -155,11 +155,11 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
     /** Adds the edits that store the whole values of a list as items. */
     void convert(Place place, List<Runnable> edits) {
         ItemForm form = items();
-        Object shown = ItemForm.accepted(shownAt(List.of(place)));
+        Object shown = shownAt(List.of(place));
         write(form, List.of(place), form.byName(shown), form.byUniqueName(place, (List<?>) shown), edits);
     }
 
-    /** Returns the list, which may be {@link Refused}. */
+    /** Returns the list without its hidden items. */
     Object shownAt(List<Place> places) {
         Place first = places.get(0);
         return read(
@@ -180,10 +180,17 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         StoredItems stored = new StoredItems(lists.isEmpty() ? places.get(0) : lists.remove(0));
         boolean takesOver = !lists.isEmpty() || formerKindAt(places).isPresent();
         if (takesOver) {
+            /* A hidden item cannot be written to the first list, and must not be removed with another one. */
+            itemsOf(
+                            form,
+                            Place.liveAt(lists, Kind.DOCUMENT),
+                            stored.list().names().size())
+                    .values()
+                    .forEach(Refused::accepted);
             form.byName(shownAt(places)).forEach((name, present) -> {
                 /* an item that is stored elsewhere is written as a new one, unless this write removes it */
                 if (!stored.has(name) && Contents.areSame(before.remove(name), after.get(name))) {
-                    after.put(name, ItemForm.accepted(present));
+                    after.put(name, present);
                 }
             });
         }

@@ -20,8 +20,19 @@ import org.jspecify.annotations.Nullable;
  */
 record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
 
-    /** Returns the entries in the order of their keys, which is the same at all replicas, or a {@link Refused} map. */
-    Object read(List<Document> documents, String where, int depth) {
+    /** Returns the entries in the order of their keys, which is the same at all replicas. Refused records are left out. */
+    Map<Object, Object> read(List<Document> documents, String where, int depth) {
+        Map<Object, Object> entries = new LinkedHashMap<>();
+        for (Object key : keysIn(documents, where)) {
+            values.read(documents, keys.namesOf(key), depth)
+                    .filter(this::isShown)
+                    .ifPresent(value -> entries.put(key, value));
+        }
+        return Collections.unmodifiableMap(entries);
+    }
+
+    /** Returns the keys that have a field, in their order. */
+    Set<Object> keysIn(List<Document> documents, String where) {
         Set<Object> present = new TreeSet<>();
         for (Document document : documents) {
             for (Field field : document.keys()) {
@@ -30,19 +41,12 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
                 }
             }
         }
-        Map<Object, Object> entries = new LinkedHashMap<>();
-        for (Object key : present) {
-            values.read(documents, keys.namesOf(key), depth)
-                    .filter(this::isShown)
-                    .ifPresent(value -> entries.put(key, value));
-        }
-        Refused refused = Refused.ifAny(entries.values(), entries);
-        return refused != null ? refused : Collections.unmodifiableMap(entries);
+        return present;
     }
 
     private boolean isShown(@Nullable Object value) {
         return value != null
-                && !Refused.isRemainder(value)
+                && !(value instanceof Refused)
                 && (!isQuantities || FieldForm.big(value).signum() > 0);
     }
 
@@ -69,7 +73,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
     }
 
     private void put(List<Place> entry, @Nullable Object before, Object after, List<Runnable> edits) {
-        if (before == null && values.replacesRemainder(entry, after, edits)) {
+        if (before == null && values.replacesHidden(entry, after, edits)) {
             return;
         }
         if (isQuantities && FieldForm.big(values.read(entry).orElse(null)).signum() < 0) {

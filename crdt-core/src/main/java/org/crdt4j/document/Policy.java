@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +53,9 @@ import org.jspecify.annotations.Nullable;
  * field and removes the field, but only if null is the default; otherwise null is refused. An enum constant that this version does not have
  * stays in the document; the component is then read as if the field were absent, and such elements of a set, a list
  * or a map are left out, and kept when the others are written.
+ *
+ * <p>A nested record that its constructor refuses, or of which a removal has left only a part, is left out if it is an item, a value of a map or an {@code Optional}, and is kept when
+ * the rest is written. In any other place, a refusal applies to the enclosing record too.
  *
  * <p>A record follows the {@code ClassHistory} and the {@code EnumHistory} that are registered with the replica's codec. A renamed component
  * or constant is stored under its first name. An added register, flag or nested record has the default of its history, if that has
@@ -232,7 +236,8 @@ public final class Policy<R extends Record> {
     }
 
     /**
-     * Returns a function that reads one component of a document, even if the constructor would refuse the whole record.
+     * Returns a function that reads one component of a document, even if the constructor would refuse the whole record. If the component
+     * has hidden parts, the result contains them too.
      *
      * @param path the name of a component, with dots for those of nested records
      * @throws IllegalArgumentException if there is no such component
@@ -247,7 +252,16 @@ public final class Policy<R extends Record> {
             }
             found = found.nested().named(name);
         }
-        return document -> document.bound(this).valueAt(document, names);
+        return document -> {
+            Policy<?> policy = document.bound(this);
+            Object value = policy.valueAt(document, names);
+            Map<Path, Refused> hidden = HiddenParts.in(List.of(policy.named(names.get(0))), document);
+            List<List<String>> stored = storedPathsOf(document, path);
+            hidden.keySet()
+                    .removeIf(part ->
+                            stored.stream().noneMatch(own -> Collections.indexOfSubList(part.names(), own) == 0));
+            return hidden.isEmpty() ? value : Arrays.asList(value, hidden);
+        };
     }
 
     /**
@@ -324,17 +338,13 @@ public final class Policy<R extends Record> {
     @Nullable
     Object valueOf(Component component, Object record) {
         return record instanceof Refused refused
-                ? ((List<?>) refused.content()).get(components.indexOf(component))
+                ? refused.content().get(components.indexOf(component))
                 : component.get(record);
     }
 
     /* without a document, returns the record for a document without fields */
     R read(@Nullable Document document, int depth) {
-        Object read = readOrRefusal(document == null ? List.of() : List.of(document), depth);
-        if (read instanceof Refused refused) {
-            throw refused.reason();
-        }
-        return type.cast(read);
+        return type.cast(Refused.accepted(readOrRefusal(document == null ? List.of() : List.of(document), depth)));
     }
 
     /** Returns what a new record is compared with: the record for a document without fields, which may be {@link Refused}. */
@@ -351,48 +361,51 @@ public final class Policy<R extends Record> {
         @Nullable Object[] values = new @Nullable Object[components.size()];
         @Nullable Object[] arguments = description.isDataClass() ? values.clone() : values;
         BitSet pending = new BitSet(0);
-        boolean isRemainder = false;
         for (int index = 0; index < values.length; index++) {
             Component component = components.get(index);
-            values[index] = component.read(documents, depth);
-            isRemainder |= description.isDataClass()
-                    && (Refused.isRemainder(values[index]) || component.lacksField(values[index], documents));
+            values[index] = component.unlessHidden(component.read(documents, depth));
             if (KotlinDefault.PENDING.equals(values[index])) {
                 pending.set(index);
                 values[index] = component.withoutKotlinDefault(depth);
             }
             arguments[index] = pending.get(index) && component.isRecord() ? null : component.argumentOf(values[index]);
         }
-        List<@Nullable Object> content = Arrays.asList(values);
-        Refused refused = Refused.ifAny(Arrays.asList(arguments), content);
-        if (refused != null) {
-            return new Refused(content, refused.reason(), isRemainder);
+        for (Object argument : arguments) {
+            if (argument instanceof Refused inner) {
+                return refused(
+                        values, inner.reason().getMessage(), inner.reason().getCause(), documents);
+            }
         }
         try {
             return description.construct(Arrays.asList(arguments), pending);
         } catch (InvocationTargetException thrown) {
             Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
-            return new Refused(content, new IllegalStateException(whyRefused(documents), cause), isRemainder);
+            return refused(values, RefusalMessage.of(this, documents), cause, documents);
         }
     }
 
-    private String whyRefused(List<Document> documents) {
-        String refusal = "the constructor of " + type.getName() + " refuses what the document holds. ";
-        List<String> absent = components.stream()
-                .filter(component -> component.lacksValue(documents))
-                .map(Component::name)
-                .toList();
-        if (absent.isEmpty()) {
-            return refusal + "Let it accept what concurrent changes can lead to";
+    /** Like {@link #readOrRefusal}, for a record that may be absent. What a removal has left of it is refused too. */
+    Object readPart(List<Document> documents, int depth) {
+        Object read = readOrRefusal(documents, depth);
+        if (read instanceof Refused || !new RemovalMarks(this).areIn(documents)) {
+            return read;
         }
-        String advice = documents.stream().allMatch(Document::isVacant)
-                ? " If the document does not exist yet, write a record first, or read it with find. If a nested record may be absent,"
-                        + " declare it as Optional"
-                : " If a component was added or renamed, register the record with a ClassHistory that says so after inDocuments()";
-        String remedy = description.isDataClass()
-                ? ": give the parameter a default, or make it nullable."
-                : ": declare a default with @OrElse or Policy.orElse, or make the component Optional.";
-        return refusal + "There is no value for " + absent + remedy + advice;
+        return refused(components.stream().map(component -> component.get(read)).toArray(), null, null, documents);
+    }
+
+    private Refused refused(
+            @Nullable Object[] values, @Nullable String message, @Nullable Throwable cause, List<Document> documents) {
+        List<@Nullable Object> content = Arrays.asList(values);
+        BitSet lacking = new BitSet();
+        for (int index = 0; index < values.length; index++) {
+            lacking.set(index, components.get(index).lacksValue(documents));
+        }
+        if (!documents.stream().allMatch(Document::isVacant)) {
+            new Advice(type, type.getName()).onRefusal();
+        }
+        boolean isRemainder = new RemovalMarks(this).areInRefused(documents, content);
+        String reason = isRemainder ? RefusalMessage.ofRemainder(this) : message;
+        return new Refused(content, lacking, new IllegalStateException(reason, cause), isRemainder);
     }
 
     /* adds the edits that change `before`, which may be Refused, to `after` */
@@ -420,10 +433,11 @@ public final class Policy<R extends Record> {
         int earlierEdits = edits.size();
         for (int index = 0; index < components.size(); index++) {
             Component component = components.get(index);
-            Object old = before instanceof Refused refused
-                    ? ((List<?>) refused.content()).get(index)
-                    : component.get(before);
+            Object old = before instanceof Refused refused ? refused.content().get(index) : component.get(before);
             component.compare(root, paths, usesEarlyNames, old, after, edits);
+        }
+        if (edits.size() > earlierEdits && !(before instanceof Refused)) {
+            new RemovalMarks(this).add(root, paths, before, after, edits, earlierEdits);
         }
         if ((edits.size() > earlierEdits || paths.get(0).isEmpty())
                 && documents.stream().allMatch(Document::isVacant)) {

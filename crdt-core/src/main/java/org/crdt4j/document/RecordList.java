@@ -52,7 +52,7 @@ public final class RecordList<I> {
         Optional<Object> found = hasWholeValues()
                 ? Optional.ofNullable(items.byName(list.shownAt(List.of(place))).get(name))
                 : items.read(place, name);
-        return found.map(ItemForm::accepted).map(type::cast);
+        return found.map(Refused::accepted).map(type::cast);
     }
 
     /**

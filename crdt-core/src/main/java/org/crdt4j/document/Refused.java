@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.Objects;
+import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a document holds in the place of a record whose constructor refuses it, or of a record or a map that contains such a record. It cannot
- * be returned to the application, but a new record can be compared with it and written over it.
+ * What a document holds in the place of a record whose constructor refuses it, or refuses a nested record that cannot be absent, or of
+ * which a removal has left only a part. It cannot be returned to the application, so it is hidden wherever a record may be absent. A new record can be compared with it.
  *
- * @param content the list of the components' values, or the map
+ * @param content the values of the components
+ * @param lacking the positions of the registers that have neither a default nor a value that this version can read
  * @param reason the exception for a caller that wants the record
- * @param isRemainder whether this is a data class without the field of a property that needs a value. That is left if one replica removes
- *     the record while another changes it, so it counts as absent wherever a record may be absent
+ * @param isRemainder whether it is known to be what a removal has left beside a concurrent edit, see {@link RemovalMarks}
  */
-record Refused(Object content, IllegalStateException reason, boolean isRemainder) {
+record Refused(List<@Nullable Object> content, BitSet lacking, IllegalStateException reason, boolean isRemainder) {
 
     static boolean isRemainder(@Nullable Object value) {
         return value instanceof Refused refused && refused.isRemainder;
@@ -24,14 +25,12 @@ record Refused(Object content, IllegalStateException reason, boolean isRemainder
         return value instanceof Refused refused ? refused.content : value;
     }
 
-    /** Returns a refusal of the content if one of its parts is refused, and otherwise null. */
-    static @Nullable Refused ifAny(Iterable<?> parts, Object content) {
-        for (Object part : parts) {
-            if (part instanceof Refused refused) {
-                return new Refused(content, refused.reason, false);
-            }
+    /** Returns a value that was read, and throws the reason if it is refused. */
+    static Object accepted(Object read) {
+        if (read instanceof Refused refused) {
+            throw refused.reason;
         }
-        return null;
+        return read;
     }
 
     @Override
@@ -41,6 +40,6 @@ record Refused(Object content, IllegalStateException reason, boolean isRemainder
 
     @Override
     public int hashCode() {
-        return Objects.hashCode(content);
+        return content.hashCode();
     }
 }

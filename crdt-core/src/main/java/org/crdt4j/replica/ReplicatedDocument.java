@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,10 +69,31 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
         return object.read(document -> !document.isVacant());
     }
 
-    /** Like {@link #read(Class)}, but empty if the document does not {@linkplain #exists exist}. */
+    /** Like {@link #read(Class)}, but empty if the document does not {@linkplain #exists exist}. It is also empty if one replica has
+     * deleted the document while another changed the record, and the constructor refuses what is left. */
     public <R extends Record> Optional<R> find(Class<R> type) {
-        Policy<R> policy = Policy.of(type);
-        return object.read(document -> document.isVacant() ? Optional.empty() : Optional.of(document.read(policy)));
+        return object.read(document -> document.findAny(type));
+    }
+
+    /**
+     * Returns the nested records and the items that reading leaves out, because their constructors refuse them or a removal has left only a part. A write of the enclosing
+     * record keeps them. Takes time for the whole record.
+     *
+     * @param type the record or Kotlin data class of the document
+     * @return the reason for each part, by the path of its field; the wording of a reason may change
+     */
+    public Map<Path, String> hiddenParts(Class<?> type) {
+        return hiddenParts(Policy.ofAny(type));
+    }
+
+    /** Like {@link #hiddenParts(Class)}, for a record with a policy. */
+    public Map<Path, String> hiddenParts(Policy<?> policy) {
+        Map<Path, String> reasons = new LinkedHashMap<>();
+        object.read(document -> document.hiddenParts(policy))
+                .forEach((path, refusal) -> reasons.put(
+                        path,
+                        refusal.getMessage() + (refusal.getCause() == null ? "" : " (" + refusal.getCause() + ")")));
+        return Collections.unmodifiableMap(reasons);
     }
 
     /**
@@ -91,6 +114,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @param record the new content
      * @throws IllegalArgumentException if the record cannot be used, see {@link Policy}, or has a null where none is allowed, or if the
      * codec does not know the class of a value; nothing is written
+     * @throws IllegalStateException if it would replace a {@linkplain #hiddenParts(Class) hidden part} that lacks a value; nothing is written
      * @throws ArithmeticException if a counter would overflow; other components may have been written
      */
     public void write(Record record) {

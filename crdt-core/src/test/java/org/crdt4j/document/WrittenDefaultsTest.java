@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** A write stores the values that equal their defaults too. */
@@ -33,7 +34,7 @@ final class WrittenDefaultsTest extends TwoWriters {
             @MergeByKey Map<String, LaterSound> rooms) {}
 
     record Blank(
-            String note,
+            @Nullable String note,
             Optional<Sound> sound,
             Set<String> tags,
             @MergeAs(Kind.COUNTER) int visits) {}

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -36,9 +39,13 @@ final class DocumentsRule<U> implements UploadRule<U> {
                         + "' is written as another kind of field");
             }
             /* A fault that the document already has is not that of this change. */
-            Optional<String> fault = faultOf(upload.after(), name);
-            if (fault.isPresent() && !fault.equals(faultOf(upload.before(), name))) {
-                return Verdict.refuse("'" + name + "' is not a valid " + type.getSimpleName() + ": " + fault.get());
+            Map<List<String>, String> faults = faultsOf(upload.after(), name);
+            if (!faults.isEmpty()) {
+                faultsOf(upload.before(), name).forEach(faults::remove);
+            }
+            if (!faults.isEmpty()) {
+                return Verdict.refuse("'" + name + "' is not a valid " + type.getSimpleName() + ": "
+                        + faults.values().iterator().next());
             }
         }
         return Verdict.accept();
@@ -51,14 +58,27 @@ final class DocumentsRule<U> implements UploadRule<U> {
                 .filter(path -> !upload.before().document(name).read(misfits).contains(path));
     }
 
-    private Optional<String> faultOf(ReplicaObjects objects, String name) {
+    /* Returns the faults by the paths of the hidden parts. The empty path is that of the whole record. */
+    private Map<List<String>, String> faultsOf(ReplicaObjects objects, String name) {
+        Map<List<String>, String> faults = new LinkedHashMap<>();
         try {
+            objects.document(name)
+                    .read((Document document) -> document.hiddenParts(Policy.ofAny(type)))
+                    .forEach((path, refusal) -> {
+                        if (refusal.getCause() != null) { // without a cause, the constructor accepts the part
+                            faults.put(path.names(), reasonOf(refusal));
+                        }
+                    });
             Optional<?> unused = objects.document(name)
                     .read(document -> document.isVacant() ? Optional.empty() : Optional.of(document.readAny(type)));
-            return Optional.empty();
         } catch (RuntimeException unreadable) { // the constructor of the record may throw anything
-            Throwable cause = Objects.requireNonNullElse(unreadable.getCause(), unreadable);
-            return Optional.of(Objects.requireNonNullElse(cause.getMessage(), String.valueOf(unreadable.getMessage())));
+            faults.put(List.of(), reasonOf(unreadable));
         }
+        return faults;
+    }
+
+    private static String reasonOf(RuntimeException unreadable) {
+        Throwable cause = Objects.requireNonNullElse(unreadable.getCause(), unreadable);
+        return Objects.requireNonNullElse(cause.getMessage(), String.valueOf(unreadable.getMessage()));
     }
 }

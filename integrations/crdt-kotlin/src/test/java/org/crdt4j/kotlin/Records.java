@@ -3,6 +3,7 @@ package org.crdt4j.kotlin;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.document.Kind;
@@ -34,7 +35,11 @@ public final class Records {
             Optional<Address> home,
             String owner,
             Integer limit,
-            Optional<List<String>> aliases) {}
+            Optional<List<String>> aliases) {
+        public Job {
+            Objects.requireNonNull(title); // as in Kotlin
+        }
+    }
 
     public record Settings(String theme, int volume, String motto) {}
 

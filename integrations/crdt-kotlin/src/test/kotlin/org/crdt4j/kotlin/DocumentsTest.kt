@@ -5,6 +5,13 @@ import java.util.HexFormat
 import java.util.Optional
 import java.util.SortedSet
 import java.util.UUID
+import kotlin.time.Duration.Companion.minutes
+import kotlinx.coroutines.flow.map
+import kotlinx.coroutines.flow.onEach
+import kotlinx.coroutines.flow.take
+import kotlinx.coroutines.flow.toList
+import kotlinx.coroutines.runBlocking
+import kotlinx.coroutines.withTimeout
 import org.crdt4j.causality.VersionVector
 import org.crdt4j.codec.ClassHistory
 import org.crdt4j.codec.Codec
@@ -40,6 +47,18 @@ class DocumentsTest {
     data class Tick(val id: Int, var done: Boolean = false)
 
     data class Form(var name: String, val first: Tick?, @MergeById("id") val ticks: List<Tick>, @MergeByKey val byName: Map<String, Tick>)
+
+    enum class Colour { RED }
+
+    data class Lamp(val id: Int, val colour: Colour)
+
+    data class Lamps(@MergeById("id") val lamps: List<Lamp>)
+
+    data class Ticket(val id: Int, val state: String) {
+        override fun equals(other: Any?) = other is Ticket && other.id == id
+
+        override fun hashCode() = id
+    }
 
     data class Specific(val names: ArrayList<String>, val sorted: SortedSet<String>, val counts: HashMap<String, Int>)
 
@@ -219,6 +238,35 @@ class DocumentsTest {
 
         madrid.doc.write(Firm(Address("Bray"), 0))
         assertEquals(Firm(Address("Bray"), 0), madrid.doc.find<Firm>())
+    }
+
+    @Test
+    fun anInstanceThatLacksANewParameterIsNeitherAbsentNorOverwritten() {
+        madrid.doc.write(Tick(1))
+        assertThrows<IllegalStateException> { madrid.doc.find<Address>() }
+
+        dublin.doc.update { it.at("home", "floor").assign(2) }
+        assertEquals(Shelf(), dublin.doc.read<Shelf>())
+        assertThrows<IllegalStateException> { dublin.doc.update<Shelf> { it.copy(home = Address("Bray")) } }
+        assertEquals(mapOf("home" to mapOf("floor" to 2)), dublin.doc.toMap())
+    }
+
+    @Test
+    fun anItemWithANewerConstantIsHiddenAndKept() {
+        dublin.doc.write(Lamps(listOf(Lamp(1, Colour.RED), Lamp(2, Colour.RED))))
+        dublin.doc.update { it.at("lamps", "2", "colour").assign("GREEN") }
+        assertEquals(Lamps(listOf(Lamp(1, Colour.RED))), dublin.doc.read<Lamps>())
+
+        dublin.doc.update<Lamps> { Lamps(emptyList()) }
+        assertEquals(listOf(listOf("lamps", "2")), dublin.doc.hiddenParts(Lamps::class.java).keys.map { it.names() })
+    }
+
+    @Test
+    fun aFlowShowsAChangeThatEqualsIgnores() = runBlocking<Unit> {
+        dublin.doc.write(Ticket(1, "open"))
+        val seen = dublin.doc.watch<Ticket>().onEach { dublin.doc.write(Ticket(1, "closed")) }.take(2)
+
+        assertEquals(listOf("open", "closed"), withTimeout(2.minutes) { seen.map { it!!.state }.toList() })
     }
 
     @Test

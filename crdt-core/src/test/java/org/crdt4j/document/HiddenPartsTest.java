@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.crdt4j.causality.VersionVector;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A part that its constructor refuses is left out, and the rest of the document can be read and written. */
+final class HiddenPartsTest extends TwoWriters {
+
+    record Stay(String guest, int from, int to) {
+        Stay {
+            if (guest == null || from > to) {
+                throw new IllegalArgumentException("no valid stay");
+            }
+        }
+    }
+
+    record Hotel(
+            String name,
+            @MergeByKey Map<String, Stay> rooms,
+            Optional<Stay> suite,
+            @MergeById("guest") List<Stay> waiting) {
+
+        static Hotel of(String name, Stay stay) {
+            return new Hotel(name, Map.of("1", stay, "2", OTHER), Optional.of(stay), List.of(stay, OTHER));
+        }
+
+        static Hotel without(String name) {
+            return new Hotel(name, Map.of("2", OTHER), Optional.empty(), List.of(OTHER));
+        }
+    }
+
+    private static final Stay OTHER = new Stay("Bob", 1, 2);
+    private static final Path ROOM = Path.of(Kind.DOCUMENT, "rooms", "1");
+    private static final Path SUITE = Path.of(Kind.DOCUMENT, "suite");
+    private static final Path WAITING = Path.of(Kind.DOCUMENT, "waiting", "Ann");
+
+    private void mergeToAnInvalidStay() {
+        bothHave(Hotel.of("Inn", new Stay("Ann", 1, 9)));
+        ann.write(Hotel.of("Inn", new Stay("Ann", 6, 9)));
+        bob.write(Hotel.of("Inn", new Stay("Ann", 1, 4)));
+        exchange();
+    }
+
+    @Test
+    void remainderOfARemoval_isHidden_andANewRecordTakesItsPlace() {
+        bothHave(Hotel.of("Inn", new Stay("Ann", 1, 9)));
+        ann.write(Hotel.without("Inn"));
+        bob.write(Hotel.of("Inn", new Stay("Ann", 1, 5)));
+        assertAgreeOn(Hotel.without("Inn"));
+        assertEquals(Set.of(ROOM, SUITE), ann.hiddenParts(Hotel.class).keySet());
+        assertTrue(ann.hiddenParts(Hotel.class).toString().contains("has removed this"));
+
+        ann.write(Hotel.of("Inn", new Stay("Eve", 0, 0)));
+        assertAgreeOn(Hotel.of("Inn", new Stay("Eve", 0, 0)));
+        assertEquals(Map.of(), bob.hiddenParts(Hotel.class));
+    }
+
+    @Test
+    void editOfAnOlderCopy_leavesARemainderToo() {
+        Hotel copy = Hotel.of("Inn", new Stay("Ann", 1, 9));
+        ann.write(copy);
+        ann.write(Hotel.without("Inn"));
+        ann.write(copy, Hotel.of("Inn", new Stay("Ann", 1, 5)));
+        assertAgreeOn(Hotel.without("Inn"));
+
+        ann.write(copy);
+        assertAgreeOn(copy);
+    }
+
+    @Test
+    void refusedMerge_isHidden_andKeptByAWriteOfTheRest() {
+        mergeToAnInvalidStay();
+        assertAgreeOn(Hotel.without("Inn"));
+        assertEquals(Set.of(ROOM, SUITE, WAITING), ann.hiddenParts(Hotel.class).keySet());
+        assertTrue(ann.hiddenParts(Hotel.class).values().stream().allMatch(why -> why.contains("no valid stay")));
+
+        ann.write(new Hotel("Lodge", Map.of(), Optional.empty(), List.of()));
+        ann.update(it -> List.of(ROOM, SUITE, WAITING)
+                .forEach(path ->
+                        it.at(path.names().toArray(String[]::new)).at("to").assign(7)));
+
+        Stay repaired = new Stay("Ann", 6, 7);
+        assertAgreeOn(new Hotel("Lodge", Map.of("1", repaired), Optional.of(repaired), List.of(repaired)));
+    }
+
+    @Test
+    void refusedMerge_isReplacedByARecordThatIsWrittenInItsPlace() {
+        mergeToAnInvalidStay();
+        ann.write(Hotel.of("Inn", new Stay("Ann", 0, 3)));
+
+        assertAgreeOn(Hotel.of("Inn", new Stay("Ann", 0, 3)));
+    }
+
+    @Test
+    void readerOfAComponent_noticesTheRemovalOfAHiddenPart() {
+        mergeToAnInvalidStay();
+        Function<Document, ?> rooms = Policy.of(Hotel.class).readerOf("rooms");
+        Object before = ann.read(rooms);
+        assertEquals(before, bob.read(rooms));
+
+        ann.update(it -> it.at("rooms", "1").remove());
+        assertNotEquals(before, ann.read(rooms));
+    }
+
+    record Dish(@Nullable String name, int price) {}
+
+    record Menu(@MergeByKey Map<String, Dish> dishes, Optional<Dish> special) {
+        static Menu of(Dish dish) {
+            return new Menu(Map.of("a", dish), Optional.of(dish));
+        }
+    }
+
+    @Test
+    void remainderThatItsConstructorAccepts_isHiddenToo() {
+        Menu empty = new Menu(Map.of(), Optional.empty());
+        bothHave(Menu.of(new Dish("Soup", 5)));
+        ann.write(empty);
+        bob.write(Menu.of(new Dish("Stew", 5)));
+        assertAgreeOn(empty);
+
+        bob.write(Menu.of(new Dish(null, 0)));
+        assertAgreeOn(Menu.of(new Dish(null, 0)));
+    }
+
+    @Test
+    void nullBesideAnEdit_hidesNothing() {
+        bothHave(Menu.of(new Dish("Soup", 5)));
+        ann.write(Menu.of(new Dish(null, 5)));
+        bob.write(Menu.of(new Dish("Soup", 6)));
+
+        assertAgreeOn(Menu.of(new Dish(null, 6)));
+    }
+
+    record Booking(Stay stay, @Nullable String note) {}
+
+    @Test
+    void documentThatIsDeletedBesideAnEdit_isNotFound() {
+        bothHave(new Booking(OTHER, "late"));
+        ann.delete();
+        bob.write(new Booking(OTHER, "early"));
+        exchange();
+
+        assertEquals(Optional.empty(), ann.find(Booking.class));
+    }
+
+    @Test
+    void editThatOnlyClearsAField_leavesNothingBesideADeletion() {
+        bothHave(new Booking(OTHER, "late"));
+        ann.delete();
+        bob.write(new Booking(OTHER, null));
+        exchange();
+
+        assertEquals(Map.of(), ann.toMap());
+    }
+
+    enum Board {
+        BREAKFAST
+    }
+
+    enum LaterBoard {
+        BREAKFAST,
+        FULL
+    }
+
+    record Guest(int id, Board board) {
+        Guest {
+            Objects.requireNonNull(board);
+        }
+    }
+
+    record Guests(@MergeById("id") List<Guest> all) {}
+
+    record LaterGuest(int id, LaterBoard board) {}
+
+    record LaterGuests(@MergeById("id") List<LaterGuest> all) {}
+
+    @Test
+    void itemWithANewerConstant_isHidden_andKeepsItsPlace() {
+        LaterGuest newer = new LaterGuest(2, LaterBoard.FULL);
+        bothHave(new LaterGuests(List.of(new LaterGuest(1, LaterBoard.BREAKFAST), newer)));
+        assertEquals(new Guests(List.of(new Guest(1, Board.BREAKFAST))), bob.read(Guests.class));
+        assertTrue(bob.hiddenParts(Guests.class).toString().contains("does not have the constant"));
+
+        assertThrows(IllegalStateException.class, () -> bob.write(new Guests(List.of(new Guest(2, Board.BREAKFAST)))));
+        bob.write(new Guests(List.of()));
+
+        assertAgreeOn(new LaterGuests(List.of(newer)));
+    }
+
+    record EarlierStay(int from, int to) {}
+
+    record EarlierHotel(@MergeByKey Map<String, EarlierStay> rooms, Optional<EarlierStay> suite) {}
+
+    @Test
+    void instanceThatLacksANewComponent_isNeitherAbsentNorOverwritten() {
+        EarlierStay stay = new EarlierStay(1, 2);
+        ann.write(new EarlierHotel(Map.of("1", stay), Optional.of(stay)));
+        dublin.document("stay").write(stay);
+        VersionVector written = dublin.version();
+
+        assertThrows(IllegalStateException.class, () -> dublin.document("stay").find(Stay.class));
+        assertEquals(Set.of(ROOM, SUITE), ann.hiddenParts(Hotel.class).keySet());
+        assertThrows(
+                IllegalStateException.class,
+                () -> ann.write(new Hotel("Inn", Map.of("1", OTHER), Optional.empty(), List.of())));
+        assertThrows(
+                IllegalStateException.class,
+                () -> ann.write(new Hotel("Inn", Map.of(), Optional.of(OTHER), List.of())));
+        assertEquals(written, dublin.version());
+    }
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.crdt4j.document.MergeByKey;
+import org.crdt4j.faults.Devices;
+import org.crdt4j.faults.Devices.Device;
+import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.faults.Processes;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Upload rules refuse a part that reading would hide, and accept what the write of a record adds to the user's edit. */
+final class RulesOnRecordsTest {
+
+    record Shift(int from, int to) {
+        Shift {
+            if (from > to) {
+                throw new IllegalArgumentException("the shift ends before it begins");
+            }
+        }
+    }
+
+    record Roster(
+            String owner,
+            boolean approved,
+            String title,
+            @MergeByKey Map<String, Shift> shifts) {
+        Roster {
+            Objects.requireNonNull(owner);
+        }
+    }
+
+    record Draft(boolean approved, String title) {}
+
+    private final Devices devices = new Devices();
+    private final Server server = devices.server(
+            new MemoryStore(),
+            settings -> settings,
+            endpoint -> endpoint.rule(UploadRule.documents("roster", Roster.class))
+                    .rule(UploadRule.readOnly("roster", Roster.class, "owner", "approved"))
+                    .rule(UploadRule.readOnly("draft", Draft.class, "approved")));
+    private final Device ann = devices.device("ann", server);
+    private final Space office = server.space("s");
+
+    @BeforeEach
+    void start() {
+        Roster roster = new Roster("Cy", false, "May", Map.of("early", new Shift(6, 14)));
+        Processes.done(office.confirm(() -> office.document("roster").write(roster)));
+        ann.synced("s");
+    }
+
+    @AfterEach
+    void close() {
+        devices.close();
+    }
+
+    private List<String> refusals() {
+        return ann.synced("s").sync().setAside().stream()
+                .map(work -> work.reason().message())
+                .toList();
+    }
+
+    @Test
+    void uploadThatHidesAPart_isRefused() {
+        ann.space("s")
+                .document("roster")
+                .update(it -> it.at("shifts", "early", "to").assign(5));
+
+        assertEquals(List.of("'roster' is not a valid Roster: the shift ends before it begins"), refusals());
+    }
+
+    @Test
+    void editBesideAPartThatIsHiddenAlready_isAccepted() {
+        Processes.done(office.confirm(() -> office.document("roster")
+                .update(it -> it.at("shifts", "early", "to").assign(5))));
+        ann.synced("s")
+                .document("roster")
+                .update(Roster.class, it -> new Roster(it.owner(), it.approved(), "June", it.shifts()));
+
+        assertEquals(List.of(), refusals());
+        assertEquals(
+                new Roster("Cy", false, "June", Map.of()),
+                office.document("roster").read(Roster.class));
+    }
+
+    @Test
+    void defaultOfAProtectedComponent_isAcceptedBesideTheValueOfTheServer() {
+        ann.goOffline("s");
+        ann.space("s").document("draft").write(new Draft(false, "July"));
+        Processes.done(office.confirm(
+                () -> office.document("draft").update(it -> it.at("approved").assign(true))));
+        ann.goOnline();
+
+        assertEquals(List.of(), refusals());
+        assertEquals(new Draft(true, "July"), office.document("draft").read(Draft.class));
+    }
+}
