@@ -78,6 +78,17 @@ record Advice(Class<?> owner, String subject) {
                         + " hiddenParts of the document for the places and the reasons");
     }
 
+    /** Logs that a value which could merge is stored whole, because the type of its component is not known. */
+    void onUnknownType(Object value) {
+        if (value instanceof Collection || value instanceof Map || RecordType.describes(value.getClass())) {
+            once(
+                    "type parameter",
+                    ONE_REGISTER
+                            + "the argument of its type parameter is known only if its record is a component of another one."
+                            + " Declare @MergeAs(Kind.REGISTER) if that is intended");
+        }
+    }
+
     /** Logs that a component is not stored under its first name. */
     void onContestedName(String storedName) {
         once(
@@ -106,6 +117,15 @@ record Advice(Class<?> owner, String subject) {
         }
         ValueForm form = values.form();
         boolean isUndeclared = merging.kind() == null && isCollection(form);
+        if (merging.kind() == null
+                && values.kind() == Kind.REGISTER
+                && form.declared() instanceof TypeArgument
+                && isKeptWhole(form)) {
+            once(
+                    "merging",
+                    ONE_REGISTER
+                            + "write its type out in place of the type parameter, or declare its kind with @MergeAs");
+        }
         Optional<String> problem = switch (values.kind()) {
             case REGISTER ->
                 isUndeclared ? Optional.of(field.entries() == null ? onRegister(form) : onValues()) : Optional.empty();
@@ -176,6 +196,13 @@ record Advice(Class<?> owner, String subject) {
         } catch (IllegalArgumentException closed) { // a record with a custom codec need not be accessible
             return List.of();
         }
+    }
+
+    /* These merge by themselves if they are written out. */
+    private static boolean isKeptWhole(ValueForm argument) {
+        return argument.type() == Set.class
+                || (argument.type() == Optional.class
+                        && RecordType.describes(ValueForm.rawClass(ValueForm.argument(argument.declared(), 0))));
     }
 
     private static boolean isCollection(ValueForm form) {

@@ -2,12 +2,14 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.GenericType;
 import org.crdt4j.internal.RecordPart;
@@ -21,10 +23,13 @@ final class Component {
     private final Kind kind;
     private final RecordPart part;
 
-    /* a nullable type of Kotlin is treated as an Optional of that type */
+    /* a nullable type of Kotlin is treated as an Optional of that type, and so is a record that is a type argument, which may be null */
     private final boolean isNullable;
     private final boolean optional;
+    private final boolean mayBeHidden;
     private final boolean isRecord;
+    private final Class<?> type;
+    private final boolean hasUnknownType;
     private final FieldForm field;
     private final @Nullable Object orElse;
     private final RecordHistory.Entry history;
@@ -45,6 +50,7 @@ final class Component {
     Component(
             RecordType owner,
             RecordPart component,
+            Type resolved,
             @Nullable Merging given,
             @Nullable Object orElse,
             @Nullable Policy<?> nested,
@@ -53,16 +59,20 @@ final class Component {
         this.history = history;
         name = component.name();
         part = component;
-        isNullable = component.isNullable() && component.type() != Optional.class;
-        optional = isNullable || component.type() == Optional.class;
         Class<?> record = component.owner();
         advice = new Advice(record, record.getName() + "." + name);
         merging = given != null ? given : annotated(component, advice);
-        Type declared = isNullable
-                ? new GenericType(Optional.class, List.of(component.genericType()))
-                : component.genericType();
+        boolean isDeclaredNullable = component.isNullable() && component.type() != Optional.class;
+        Type declared = isDeclaredNullable ? new GenericType(Optional.class, List.of(resolved)) : resolved;
         field = new FieldForms(advice, nested, changes).of(declared, merging);
         kind = field.kind();
+        mayBeHidden = isDeclaredNullable || component.type() == Optional.class;
+        isNullable = isDeclaredNullable || (!mayBeHidden && field.compound() instanceof FormerRegister);
+        optional = isNullable || mayBeHidden;
+        type = resolved instanceof TypeArgument && kind != Kind.REGISTER
+                ? ValueForm.rawClass(resolved)
+                : component.type();
+        hasUnknownType = resolved instanceof TypeVariable;
         isRecord = kind == Kind.DOCUMENT && RecordType.describes(field.form().type());
         this.orElse = orElse(component, orElse);
         boolean hasOwnDefault = orElse != null || component.annotation(OrElse.class) != null;
@@ -135,7 +145,7 @@ final class Component {
     private @Nullable Object orElse(RecordPart component, @Nullable Object stated) {
         OrElse annotation = component.annotation(OrElse.class);
         if (stated == null && annotation == null) {
-            return undeclared(component);
+            return undeclared();
         }
         boolean fits = kind == Kind.REGISTER
                 && !optional
@@ -147,23 +157,23 @@ final class Component {
         return stated != null || annotation == null ? stated : field.form().parsed(annotation.value());
     }
 
-    private @Nullable Object undeclared(RecordPart component) {
+    private @Nullable Object undeclared() {
         if (optional) {
             return Optional.empty();
         }
-        if (component.type() == Set.class) {
+        if (type == Set.class) {
             return Set.of();
         }
         if (kind == Kind.TEXT || kind == Kind.RICH_TEXT) {
             return "";
         }
-        if (component.type() == List.class) {
+        if (type == List.class) {
             return List.of();
         }
-        if (component.type() == Map.class) {
+        if (type == Map.class) {
             return Map.of();
         }
-        boolean isZero = component.type().isPrimitive() || kind == Kind.COUNTER || kind == Kind.FLAG;
+        boolean isZero = type.isPrimitive() || kind == Kind.COUNTER || kind == Kind.FLAG;
         return isZero ? field.form().zero() : null;
     }
 
@@ -173,7 +183,7 @@ final class Component {
         if (history.isContested()) {
             advice.onContestedName(storedName());
         }
-        Optional<Object> found = isRecord && !optional
+        Optional<Object> found = isRecord && !mayBeHidden
                 ? field.readRequired(documents, history.names(), depth)
                 : field.read(documents, history.names(), depth);
         if (found.isPresent()) {
@@ -182,6 +192,11 @@ final class Component {
                 return part.type().isPrimitive() || optional ? orElse : null;
             }
             return optional && !(value instanceof Refused) ? found : value;
+        }
+        if (hasUnknownType && !FieldForm.documentsIn(documents, history.names()).isEmpty()) {
+            throw new IncompatibleTypeException(
+                    this + " is stored field by field, and cannot be read without the argument of"
+                            + " its type parameter: read the enclosing record");
         }
         if (whereAbsent != null) {
             return whereAbsent;
@@ -199,7 +214,7 @@ final class Component {
     }
 
     boolean mayBeHidden() {
-        return optional;
+        return mayBeHidden;
     }
 
     /** Returns what a Java record without a history reads from an absent field, which may be {@link Refused}. */
@@ -295,6 +310,9 @@ final class Component {
         if (!isAdvised) {
             advice.onMerging(field, merging);
             isAdvised = true;
+        }
+        if (hasUnknownType && merging.kind() == null && after != null) {
+            advice.onUnknownType(after);
         }
         if (after != null && isUnwritten(places) && writesDefaults(places, before, after, record, edits)) {
             return;

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes a value that can be stored in fields of several kinds, because a document may be older than its declaration. */
-sealed interface CompoundForm permits ListForm, MapValueForm {
+sealed interface CompoundForm permits ListForm, FormerRegister {
 
     /**
      * Returns the value, which may be {@link Refused}; empty if there is no field.

@@ -3,6 +3,7 @@ package org.crdt4j.document;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,16 @@ final class Copies {
 
     static boolean isNote(Field field) {
         return field.name().startsWith(NOTE);
+    }
+
+    /** Returns whether a field has the name, the kind and the value of a note. The key of a map may have such a name too. */
+    static boolean isNote(Field field, @Nullable Object value) {
+        Object content = value instanceof Optional<?> register ? register.orElse(null) : value;
+        return field.kind() == Kind.REGISTER
+                && isNote(field)
+                && content instanceof List<?> names
+                && names.stream().allMatch(String.class::isInstance)
+                && (names.size() == 1 || names.contains(notedBy(field)));
     }
 
     /** Returns the name of which a field is the note; null if it is no note. */

@@ -31,29 +31,71 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a field as a Java value, and finds the edits that write a change of that value. All checks are made while the edits are collected, so
  * a refusal changes nothing.
- *
- * @param kind the kind of the field
- * @param form the form of the value; for a set or a list, that of the elements
- * @param given the policy of a nested record, null for that of its annotations
- * @param entries the form of the entries if the field is a nested document that holds a map
- * @param compound reads and writes the value instead of this form, if it can be in fields of several kinds
  */
-record FieldForm(
-        Kind kind,
-        ValueForm form,
-        @Nullable Policy<?> given,
-        @Nullable MapForm entries,
-        @Nullable CompoundForm compound) {
+final class FieldForm {
 
     /** The content of a register whose component is null or empty, if an absent field would be read as another value. */
     static final Object NULL = Optional.empty();
+
+    private final Kind kind;
+    private final ValueForm form;
+    private final @Nullable Policy<?> given;
+    private final @Nullable MapForm entries;
+    private final @Nullable CompoundForm compound;
+
+    /* found on first use, since a record may contain itself */
+    private volatile @Nullable Policy<?> nested;
+
+    /**
+     * Creates a form.
+     *
+     * @param form the form of the value; for a set or a list, that of the elements
+     * @param given the policy of a nested record, null for that of its annotations
+     * @param entries the form of the entries if the field is a nested document that holds a map
+     * @param compound reads and writes the value instead of this form, if it can be in fields of several kinds
+     */
+    FieldForm(
+            Kind kind,
+            ValueForm form,
+            @Nullable Policy<?> given,
+            @Nullable MapForm entries,
+            @Nullable CompoundForm compound) {
+        this.kind = kind;
+        this.form = form;
+        this.given = given;
+        this.entries = entries;
+        this.compound = compound;
+    }
 
     FieldForm(Kind kind, ValueForm form, @Nullable Policy<?> given, @Nullable MapForm entries) {
         this(kind, form, given, entries, null);
     }
 
+    Kind kind() {
+        return kind;
+    }
+
+    ValueForm form() {
+        return form;
+    }
+
+    @Nullable
+    MapForm entries() {
+        return entries;
+    }
+
+    @Nullable
+    CompoundForm compound() {
+        return compound;
+    }
+
     Policy<?> nested() {
-        return (given != null ? given : Policy.ofAny(form.type())).under(form.changes());
+        Policy<?> known = nested;
+        if (known == null) {
+            known = Policy.ofNested(form, given);
+            nested = known;
+        }
+        return known;
     }
 
     /**
@@ -69,8 +111,10 @@ record FieldForm(
 
     /** Like {@link #read(List, List, int)}, for a nested record that cannot be absent. It is read even if a removal has left only a part. */
     Optional<Object> readRequired(List<Document> documents, List<String> names, int depth) {
-        List<Document> nested = documentsIn(documents, names);
-        return nested.isEmpty() ? Optional.empty() : Optional.of(nested().readOrRefusal(nested, depth + 1));
+        List<Document> stored = documentsIn(documents, names);
+        return stored.isEmpty()
+                ? read(documents, names, depth)
+                : Optional.of(nested().readOrRefusal(stored, depth + 1));
     }
 
     private static List<Object> liveIn(List<Document> documents, List<String> names, Kind kind) {

@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.math.BigInteger;
 import java.util.EnumSet;
 import java.util.List;
@@ -34,10 +35,24 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
         if (merging.id() != null) {
             return byId(whole, merging.id());
         }
-        Type content = type == Optional.class ? ValueForm.argument(whole, 0) : whole;
+        boolean isWrittenOut = !(whole instanceof TypeArgument);
+        Type content = type == Optional.class && isWrittenOut ? ValueForm.argument(whole, 0) : whole;
         Kind kind = Objects.requireNonNullElse(
-                merging.kind(), type == Set.class ? Kind.SET : undeclaredKindOf(ValueForm.rawClass(content)));
-        return formOf(kind, kind == Kind.REGISTER || kind == Kind.DOCUMENT ? content : whole);
+                merging.kind(),
+                type == Set.class && isWrittenOut ? Kind.SET : undeclaredKindOf(ValueForm.rawClass(content)));
+        FieldForm form = formOf(kind, kind == Kind.REGISTER || kind == Kind.DOCUMENT ? content : whole);
+        if (kind != Kind.DOCUMENT || !(content instanceof TypeArgument)) {
+            return form;
+        }
+        /* Releases up to 0.4.0 could store the argument only if it was registered. */
+        boolean staysRegister =
+                merging.kind() == null && changes.isRegistered(form.form().type());
+        return new FieldForm(
+                kind,
+                form.form(),
+                nested,
+                null,
+                new FormerRegister(form, formOf(Kind.REGISTER, content), staysRegister, advice));
     }
 
     /** Returns the default kind of a component that is no set. In a Java record, a data class has always been a register. */
@@ -88,6 +103,10 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
     private FieldForm byId(Type list, String id) {
         Type item = ValueForm.argument(list, 0);
         advice.check(
+                !(item instanceof TypeVariable),
+                "used with an argument for its type parameter to be merged by id: make its record a component of another one, such"
+                        + " as Page<Task>");
+        advice.check(
                 ValueForm.rawClass(list) == List.class && RecordType.describes(ValueForm.rawClass(item)),
                 "a List of records to be merged by id");
         ValueForm form = ValueForm.of(list, changes);
@@ -100,14 +119,15 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
         check(kind, keys.isSupported(), KeyForm.SUPPORTED);
         Type value = ValueForm.argument(map, 1);
         Class<?> type = ValueForm.rawClass(value);
-        check(kind, type != Optional.class, "a Map whose values are no Optionals");
+        boolean isWrittenOut = !(value instanceof TypeArgument);
+        check(kind, type != Optional.class || !isWrittenOut, "a Map whose values are no Optionals");
         FieldForm values;
         if (kind != MapKind.VALUES) {
             check(kind, merging.kind() == null && merging.id() == null, "without valuesAs and @MergeById");
             check(kind, isCountable(type), "a Map whose values are Integers, Longs or BigIntegers");
             values = formOf(Kind.COUNTER, value);
         } else {
-            values = type == Map.class ? mapOf(kind, value, merging) : valueOfMap(value, merging);
+            values = type == Map.class && isWrittenOut ? mapOf(kind, value, merging) : valueOfMap(value, merging);
         }
         return new FieldForm(
                 Kind.DOCUMENT, ValueForm.of(map, changes), null, new MapForm(keys, values, kind == MapKind.QUANTITIES));
@@ -124,7 +144,7 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
             return register;
         }
         FieldForm declared = formOf(kind, value);
-        return new FieldForm(kind, declared.form(), null, null, new MapValueForm(declared, register, advice));
+        return new FieldForm(kind, declared.form(), null, null, new FormerRegister(declared, register, false, advice));
     }
 
     private static boolean isCountable(Class<?> type) {

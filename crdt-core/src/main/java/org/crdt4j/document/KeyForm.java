@@ -30,8 +30,17 @@ record KeyForm(ValueForm form) {
     }
 
     String nameOf(@Nullable Object key) {
-        String text = form.stored(key).toString();
+        return escaped(form.stored(key).toString());
+    }
+
+    /** Returns the name for the text of a key. */
+    static String escaped(String text) {
         return text.isEmpty() || text.startsWith(ESCAPE) ? ESCAPE + text : text;
+    }
+
+    /** Returns the text of the key with a name. Any name that no key has is returned as it is. */
+    static String textOf(String name) {
+        return name.equals(ESCAPE) || name.startsWith(ESCAPE + ESCAPE) ? name.substring(1) : name;
     }
 
     /** Returns the names of all fields that can hold the value of a key, beginning with the one that is written. */

@@ -73,6 +73,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
     }
 
     private void put(List<Place> entry, @Nullable Object before, Object after, List<Runnable> edits) {
+        checkName(entry.get(0), before == null, after);
         if (before == null && values.replacesHidden(entry, after, edits)) {
             return;
         }
@@ -83,6 +84,18 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
             edits.add(() -> entry.get(0).touch(Kind.SET)); // an empty set writes nothing else
         }
         values.compare(entry, before, after, edits);
+    }
+
+    /* Released versions would refuse an escaped name, so the two entries that cannot be told from fields of the library are refused. */
+    private void checkName(Place entry, boolean isNew, Object value) {
+        Field field = new Field(entry.lastName(), values.kind());
+        boolean isNote = Copies.isNote(field)
+                && Copies.isNote(
+                        field, values.kind() == Kind.REGISTER ? values.form().stored(value) : value);
+        if (isNote || (isNew && field.equals(StoredItems.ORDER))) {
+            throw new IllegalArgumentException(entry
+                    + " cannot hold this list, as the library uses that name for lists of its own: choose another key");
+        }
     }
 
     /* a change that has arrived since the record was read is kept, as a concurrent one would be */

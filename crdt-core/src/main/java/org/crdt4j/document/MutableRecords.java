@@ -24,9 +24,12 @@ record MutableRecords(DeclaredChanges changes) {
 
     /** Returns an equal record that shares no {@code var} with a record; the record itself if it has none. */
     Object copyOf(Object record) {
+        return copyOf(Policy.ofAny(record.getClass()).under(changes), record);
+    }
+
+    private Object copyOf(Policy<?> policy, Object record) {
         RecordType description = RecordType.of(record.getClass());
-        List<Component> components =
-                Policy.ofAny(record.getClass()).under(changes).components();
+        List<Component> components = policy.components();
         @Nullable Object[] values = new @Nullable Object[components.size()];
         boolean needsCopy = false;
         for (int index = 0; index < values.length; index++) {
@@ -53,9 +56,11 @@ record MutableRecords(DeclaredChanges changes) {
             return copyOf(entries.values(), (Map<?, ?>) value);
         }
         if (value instanceof Optional<?> optional) {
-            return optional.map(this::copyOf);
+            return optional.map(record -> copyOf(field.nested(), record));
         }
-        return field.compound() != null ? copyOfItems((List<?>) value) : copyOf(value);
+        return field.compound() instanceof ListForm list
+                ? copyOfItems(list.item().nested(), (List<?>) value)
+                : copyOf(field.nested(), value);
     }
 
     private Object copyOf(FieldForm values, Map<?, ?> map) {
@@ -69,11 +74,11 @@ record MutableRecords(DeclaredChanges changes) {
         return differs ? Collections.unmodifiableMap(copy) : map;
     }
 
-    private Object copyOfItems(List<?> items) {
+    private Object copyOfItems(Policy<?> policy, List<?> items) {
         List<Object> copy = new ArrayList<>(items.size());
         boolean differs = false;
         for (Object item : items) {
-            Object copied = copyOf(item);
+            Object copied = copyOf(policy, item);
             differs |= copied != item;
             copy.add(copied);
         }

@@ -54,9 +54,25 @@ final class PlainEdits {
             Object old = before.get(name);
             Object now = after.get(name);
             if (!Objects.equals(comparable(old), comparable(now))) {
-                field(parent == null ? document.at(name) : parent.at(name), old, now);
+                field(
+                        parent == null ? document.at(fieldNameOf(null, name)) : parent.at(fieldNameOf(parent, name)),
+                        old,
+                        now);
             }
         }
+    }
+
+    /* A nested document may hold a map, in which some keys are escaped. */
+    private String fieldNameOf(@Nullable Place parent, String key) {
+        String escaped = KeyForm.escaped(key);
+        if (parent == null) {
+            return escaped.equals(key) || document.kindsOf(escaped).isEmpty() ? key : escaped;
+        }
+        boolean isNamedByPath = !escaped.equals(key)
+                && !key.isEmpty()
+                && KeyForm.textOf(key).equals(key)
+                && !parent.at(key).kinds().isEmpty();
+        return isNamedByPath ? key : escaped;
     }
 
     private void field(Place place, @Nullable Object before, @Nullable Object after) {

@@ -107,7 +107,7 @@ public final class PlainValues {
             return constant.name();
         }
         if (value instanceof Field field) {
-            return field.name();
+            return KeyForm.textOf(field.name());
         }
         if (value instanceof HybridTimestamp time) {
             return time.toInstant().toString();
@@ -134,7 +134,8 @@ public final class PlainValues {
         Map<String, Integer> alike = new HashMap<>();
         map.forEach((key, value) -> {
             if (!isUnknown(value)
-                    && !(key instanceof Field field && (Copies.isNote(field) || field.equals(Document.WRITTEN)))) {
+                    && !(key instanceof Field field
+                            && (Copies.isNote(field, value) || field.equals(Document.WRITTEN)))) {
                 entries.add(new Entry(key, of(key, depth), of(value, depth)));
             }
         });

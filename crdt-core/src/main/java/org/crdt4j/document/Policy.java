@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -74,7 +75,7 @@ public final class Policy<R extends Record> {
         @Override
         @SuppressWarnings("unchecked") // the policy of a data class is only used as a Policy<?>
         protected Policy<?> computeValue(Class<?> type) {
-            return new Policy<>((Class<Record>) type, Map.of(), Map.of(), Map.of(), DeclaredChanges.NONE);
+            return new Policy<>((Class<Record>) type, Map.of(), Map.of(), Map.of(), Map.of(), DeclaredChanges.NONE);
         }
     };
 
@@ -96,6 +97,7 @@ public final class Policy<R extends Record> {
             Map<String, Merging> kinds,
             Map<String, Object> defaults,
             Map<String, Policy<?>> nested,
+            Map<Type, Type> arguments,
             DeclaredChanges changes) {
         this.changes = changes;
         this.history = new RecordHistory(changes.componentsOf(type));
@@ -113,6 +115,7 @@ public final class Policy<R extends Record> {
             components.add(new Component(
                     description,
                     component,
+                    TypeArgument.resolve(component.genericType(), arguments),
                     kinds.get(name),
                     defaults.get(name),
                     nested.get(name),
@@ -140,6 +143,19 @@ public final class Policy<R extends Record> {
     @InternalApi
     public static Policy<?> ofAny(Class<?> type) {
         return ANNOTATED.get(type);
+    }
+
+    /** Returns the policy of a nested record, with its type arguments. Without a given policy, the annotations apply. */
+    @SuppressWarnings("unchecked") // the policy of a data class is only used as a Policy<?>
+    static Policy<?> ofNested(ValueForm record, @Nullable Policy<?> given) {
+        Map<Type, Type> arguments = TypeArgument.allOf(record.declared());
+        if (arguments.isEmpty()) {
+            return (given != null ? given : ofAny(record.type())).under(record.changes());
+        }
+        Class<Record> type = (Class<Record>) record.type();
+        return given == null
+                ? new Policy<>(type, Map.of(), Map.of(), Map.of(), arguments, record.changes())
+                : new Policy<>(type, given.kinds, given.defaults, given.nested, arguments, record.changes());
     }
 
     @SuppressWarnings("unchecked")
@@ -177,7 +193,7 @@ public final class Policy<R extends Record> {
     }
 
     private Policy<R> declaring(String component, Merging merging) {
-        return new Policy<>(type, with(kinds, component, merging), defaults, nested, changes);
+        return new Policy<>(type, with(kinds, component, merging), defaults, nested, Map.of(), changes);
     }
 
     /**
@@ -188,7 +204,7 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if the value does not fit its class
      */
     public Policy<R> orElse(String component, Object value) {
-        return new Policy<>(type, kinds, with(defaults, component, value), nested, changes);
+        return new Policy<>(type, kinds, with(defaults, component, value), nested, Map.of(), changes);
     }
 
     /**
@@ -199,7 +215,7 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if it has another record class
      */
     public Policy<R> nested(String component, Policy<?> policy) {
-        return new Policy<>(type, kinds, defaults, with(nested, component, policy), changes);
+        return new Policy<>(type, kinds, defaults, with(nested, component, policy), Map.of(), changes);
     }
 
     private static <V> Map<String, V> with(Map<String, V> map, String key, V value) {
@@ -228,7 +244,7 @@ public final class Policy<R extends Record> {
                 return policy;
             }
         }
-        Policy<R> policy = new Policy<>(type, kinds, defaults, nested, declared);
+        Policy<R> policy = new Policy<>(type, kinds, defaults, nested, Map.of(), declared);
         bound = Stream.concat(Stream.of(policy), known.stream())
                 .limit(MAX_BOUND)
                 .toList();

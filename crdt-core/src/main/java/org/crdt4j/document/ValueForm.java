@@ -62,11 +62,17 @@ record ValueForm(
         if (type instanceof Class<?> plain) {
             return plain;
         }
+        if (type instanceof TypeArgument argument) {
+            return rawClass(argument.type());
+        }
         return type instanceof ParameterizedType generic ? rawClass(generic.getRawType()) : Object.class;
     }
 
     /* returns a type argument, Object for a raw type */
     static Type argument(Type type, int index) {
+        if (type instanceof TypeArgument argument) {
+            return new TypeArgument(argument(argument.type(), index));
+        }
         return type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
     }
 
@@ -75,7 +81,9 @@ record ValueForm(
             throw new IllegalArgumentException("a list or a set in a record has a null: leave it out");
         }
         if (constants != null && type.isInstance(value)) {
-            return constants.namesOf(value).get(0);
+            /* Releases up to 0.4.0 do not know that the argument is an enum, and can only read a constant that is stored as one. */
+            boolean staysConstant = declared instanceof TypeArgument && changes.isRegistered(type);
+            return staysConstant ? value : constants.namesOf(value).get(0);
         }
         if (element == null) {
             return value;
@@ -102,7 +110,7 @@ record ValueForm(
             return Optional.of(exact(number));
         }
         if (!type.isInstance(stored)) {
-            Object converted = CollectionConverter.to(declared, type, stored);
+            Object converted = CollectionConverter.to(TypeArgument.plain(declared), type, stored);
             if (type.isInstance(converted)) {
                 return Optional.of(converted);
             }

@@ -208,7 +208,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * <p>A field keeps its kind: a counter is incremented by the difference, and a text is edited. A new map becomes a nested document, a
      * new collection a list, and anything else a register. A null removes its field.
      *
-     * @throws IllegalArgumentException if a value does not fit the kind or the class of its field, or a name is empty; nothing is written
+     * @throws IllegalArgumentException if a value does not fit the kind or the class of its field, or a name at the top is empty; nothing is written
      */
     public void write(Map<String, ?> fields) {
         Objects.requireNonNull(fields, "fields");

@@ -153,7 +153,7 @@ final class PlainValuesTest {
                 Map.of("tags", "gift"),
                 Map.of("placed", "yesterday"),
                 Map.of("lines", List.of(Map.of("item", "milk"))),
-                Map.of("zone", Map.of("", 1)));
+                Map.of("", 1));
         for (Map<String, Object> misfit : misfits) {
             Map<String, Object> changed = new HashMap<>(read);
             changed.put("added", true);

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value that may have been stored as a register: that of a map with {@link MergeByKey#valuesAs}, or a record that is a
+ * {@link TypeArgument}. A value that was stored as a register stays one: if a write converted it, two replicas could do that at the same time and double its content.
+ *
+ * @param declared the form of new values
+ * @param register the form that the values had without the declaration
+ * @param staysRegister whether new values are registers too, so that releases up to 0.4.0 can read them
+ * @param advice logs about the component
+ */
+record FormerRegister(FieldForm declared, FieldForm register, boolean staysRegister, Advice advice)
+        implements CompoundForm {
+
+    @Override
+    public Optional<Object> read(Function<Kind, List<Object>> fields, String name, int depth) {
+        List<Object> own = fields.apply(declared.kind());
+        List<Object> former = fields.apply(Kind.REGISTER);
+        if (!former.isEmpty() && !staysRegister) {
+            advice.once(
+                    "former kind",
+                    "has values that were stored as registers, so of two concurrent changes of such a value one is lost: at one"
+                            + " replica, remove the value and then write it again");
+        }
+        return own.isEmpty() ? register.valueOfAll(former, name, depth) : declared.valueOfAll(own, name, depth);
+    }
+
+    @Override
+    public void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+        boolean isRegister = (staysRegister || register.isAt(places)) && !declared.isAt(places);
+        if (isRegister && staysRegister) {
+            advice.once(
+                    "registered argument",
+                    "is one register, so of two concurrent changes one is lost. Its type argument is registered with the codec, and"
+                            + " releases up to 0.4.0 read it only in that form: declare @MergeAs(Kind.DOCUMENT) on the component or"
+                            + " write its type out once none of them runs, or @MergeAs(Kind.REGISTER) if that is intended");
+        }
+        if (after == null || isRegister) {
+            register.compare(places, before, after, edits);
+        }
+        if (!isRegister) {
+            declared.compare(places, before, after, edits);
+        }
+    }
+}
