@@ -89,6 +89,14 @@ record Advice(Class<?> owner, String subject) {
         }
     }
 
+    /** Logs that a write has taken an item of this list from another one. */
+    void onMovedItem() {
+        once(
+                "moved item",
+                "has got an item from another list. That is a removal and an addition, so a concurrent edit of the item is lost, and two"
+                        + " concurrent moves can double it: keep the items in one list, with a component that says where each belongs");
+    }
+
     /** Logs that a component is not stored under its first name. */
     void onContestedName(String storedName) {
         once(

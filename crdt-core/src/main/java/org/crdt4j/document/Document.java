@@ -248,6 +248,7 @@ public final class Document
             Policy<?> policy, Object before, Object after) {
         List<Runnable> edits = new ArrayList<>();
         bound(policy).compare(this, before, after, edits);
+        MovedItems.logAnyIn(edits);
         return inOneDelta(() -> edits.forEach(Runnable::run));
     }
 

@@ -194,6 +194,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
                 }
             });
         }
+        MovedItems.note(this, before.keySet(), after.keySet(), edits);
         stored.compare(before, after, (name, old, now, found) -> form.compare(stored, name, old, now, found), edits);
         if (takesOver) {
             remove(lists, List.of(Kind.DOCUMENT), edits);
