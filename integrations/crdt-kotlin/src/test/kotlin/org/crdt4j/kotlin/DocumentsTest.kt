@@ -20,6 +20,8 @@ import org.crdt4j.document.Kind
 import org.crdt4j.document.MergeById
 import org.crdt4j.document.MergeByKey
 import org.crdt4j.replica.Replica
+import org.crdt4j.testkit.LawViolation
+import org.crdt4j.testkit.RecordLaws
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertNull
 import org.junit.jupiter.api.Assertions.assertTrue
@@ -59,6 +61,10 @@ class DocumentsTest {
 
         override fun hashCode() = id
     }
+
+    data class Page<T>(val first: T, val last: T?, @MergeById("id") val all: List<T>)
+
+    data class Book(val ticks: Page<Tick>, val steps: Page<Step>)
 
     data class Specific(val names: ArrayList<String>, val sorted: SortedSet<String>, val counts: HashMap<String, Int>)
 
@@ -267,6 +273,15 @@ class DocumentsTest {
         val seen = dublin.doc.watch<Ticket>().onEach { dublin.doc.write(Ticket(1, "closed")) }.take(2)
 
         assertEquals(listOf("open", "closed"), withTimeout(2.minutes) { seen.map { it!!.state }.toList() })
+    }
+
+    @Test
+    fun theLawsHoldForDataClasses() {
+        for (type in listOf(Profile::class, Form::class, Firm::class, Wrapped::class, Ticket::class, Book::class)) {
+            val laws = RecordLaws.of(type.java)
+            (0L until 30L).forEach(laws::check)
+        }
+        assertEquals("KeepsBothEdits", assertThrows<LawViolation> { RecordLaws.of(Specific::class.java).check() }.law())
     }
 
     @Test

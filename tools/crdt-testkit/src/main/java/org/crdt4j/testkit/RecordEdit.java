@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.testkit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One change that a user could make in a record.
+ *
+ * @param field leads to the part that merges by itself, through names of components, keys, ids and elements
+ * @param text says what it does
+ * @param isRemoval whether it removes that part
+ * @param change returns the changed record, or throws {@link Unfit}
+ */
+record RecordEdit(List<Object> field, String text, boolean isRemoval, UnaryOperator<@Nullable Object> change) {
+
+    /** Thrown if a constructor refuses an edit, or if the edited part is missing. */
+    static final class Unfit extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Unfit(@Nullable Throwable cause) {
+            super(null, cause, false, false);
+        }
+    }
+
+    /** Returns an edit of a value as a whole. */
+    static RecordEdit of(String text, boolean isRemoval, UnaryOperator<@Nullable Object> change) {
+        return new RecordEdit(List.of(), " " + text, isRemoval, change);
+    }
+
+    /** Returns this edit as one of the enclosing value, given the step to the edited part and a way to change it. */
+    RecordEdit within(
+            Object step,
+            String name,
+            BiFunction<@Nullable Object, UnaryOperator<@Nullable Object>, @Nullable Object> enclosing) {
+        return new RecordEdit(field, "/" + name + text, isRemoval, value -> enclosing.apply(value, change)).at(step);
+    }
+
+    /** Returns this edit as one that concerns only a part of the value. */
+    RecordEdit at(Object step) {
+        List<Object> longer = new ArrayList<>(field);
+        longer.add(0, step);
+        return new RecordEdit(longer, text, isRemoval, change);
+    }
+
+    /** Returns this edit as one of a value whose parts are not meant to merge. */
+    RecordEdit whole() {
+        return new RecordEdit(List.of(), text, false, change);
+    }
+
+    /** Returns the number of steps that the fields of two edits share. */
+    int sharedSteps(RecordEdit other) {
+        int steps = 0;
+        while (steps < Math.min(field.size(), other.field.size())
+                && field.get(steps).equals(other.field.get(steps))) {
+            steps++;
+        }
+        return steps;
+    }
+
+    boolean isIndependentOf(RecordEdit other) {
+        return sharedSteps(other) < Math.min(field.size(), other.field.size());
+    }
+
+    Object applyTo(Object record) {
+        return Objects.requireNonNull(change.apply(record));
+    }
+}
