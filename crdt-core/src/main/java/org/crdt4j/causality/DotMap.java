@@ -420,7 +420,7 @@ public abstract sealed class DotMap<K, S extends DotStore<S>>
      *
      * <p>Call this only on a snapshot: neither this map nor a store in it may be edited in place afterwards.
      *
-     * @param kind identifies what is derived, by identity; a map remembers one kind
+     * @param kind identifies what is derived, by identity; a map remembers two kinds
      * @param whole computes the value from all keys of this map
      * @param update computes the value of this map from that of another version, and that version, which may also be a later one
      */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -44,7 +45,7 @@ import org.crdt4j.map.NestingMap;
  * field of a kind that this version does not know is refused with an {@link org.crdt4j.error.IncompatibleTypeException}.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Joining a delta of one field takes O(depth) plus the cost of the
- * field, and so does a change by path. Reading or writing a record takes time for the whole record. In addition to the metadata of its kind,
+ * field, and so does a change by path. The first read of a record takes time for all of it, and later ones build only the parts that have changed. In addition to the metadata of its kind,
  * a field has one event number; there are no tombstones, except that a counter keeps its marks until {@link #compact}. Names must not be
  * empty, documents are nested at most {@value #MAX_DEPTH} deep, and values must be immutable. Not thread-safe.
  *
@@ -148,11 +149,18 @@ public final class Document
         return reasons;
     }
 
-    /** Returns a record that was read, or a copy if it is a Kotlin data class with a {@code var}, which the application may assign. */
+    /**
+     * Like {@link #update(Class, UnaryOperator)}, for a record or a Kotlin data class, whose {@code var} the change may assign.
+     *
+     * @param check gets the old and the new record before anything is written
+     */
     @InternalApi
-    @SuppressWarnings("unchecked") // the copy has the same class
-    public <T> T copyToChange(T record) {
-        return record instanceof Record ? record : (T) new MutableRecords(declaredChanges()).copyOf(record);
+    public <T> void updateAny(Class<T> type, UnaryOperator<T> change, BiConsumer<T, T> check) {
+        Policy<?> policy = bound(Policy.ofAny(type));
+        T before = type.cast(Refused.accepted(policy.readOrRefusal(List.of(this), 1)));
+        T after = change.apply(type.cast(MutableRecords.copyOf(policy, before)));
+        check.accept(before, after);
+        writeAny(before, after);
     }
 
     /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */

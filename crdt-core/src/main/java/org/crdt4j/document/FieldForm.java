@@ -92,10 +92,27 @@ final class FieldForm {
     Policy<?> nested() {
         Policy<?> known = nested;
         if (known == null) {
-            known = Policy.ofNested(form, given);
+            known = compound instanceof FormerRegister former
+                    ? former.declared().nested()
+                    : Policy.ofNested(form, given);
             nested = known;
         }
         return known;
+    }
+
+    /** Returns whether a value that was read may have a mutable part which the document does not share. */
+    boolean hasMutableValues() {
+        if (compound instanceof ListForm list) {
+            return list.item().hasMutableValues();
+        }
+        if (compound instanceof FormerRegister former) {
+            return former.declared().hasMutableValues();
+        }
+        if (entries != null) {
+            return entries.values().hasMutableValues();
+        }
+        Policy<?> known = nested;
+        return known != null ? known.hasMutableRecords() : form.isCopiedToItsClass();
     }
 
     /**

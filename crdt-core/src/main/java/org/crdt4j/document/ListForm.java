@@ -55,6 +55,14 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         if (lists.isEmpty()) {
             return values.map(Object.class::cast);
         }
+        if (lists.size() == 1 && values.isEmpty() && !item.hasMutableValues()) {
+            Document list = (Document) lists.get(0);
+            KeptItems kept =
+                    KeptReads.of(list, this, (earlier, changed) -> KeptItems.of(list, form, depth, earlier, changed));
+            if (!kept.items().isEmpty() && !item.hasMutableValues()) { // this read may have met the first mutable item
+                return Optional.of(kept.items());
+            }
+        }
         Map<String, Object> items = itemsOf(form, lists, depth);
         values.ifPresent(all -> all.forEach(value -> items.putIfAbsent(form.nameOf(value), value)));
         items.values().removeIf(Refused.class::isInstance);

@@ -22,11 +22,30 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
 
     /** Returns the entries in the order of their keys, which is the same at all replicas. Refused records are left out. */
     Map<Object, Object> read(List<Document> documents, String where, int depth) {
+        if (documents.size() == 1 && !values.hasMutableValues()) {
+            Map<Object, Object> kept = KeptReads.of(
+                    documents.get(0),
+                    this,
+                    (earlier, changed) -> read(documents, where, depth, earlier == null ? Map.of() : earlier, changed));
+            if (!values.hasMutableValues()) { // this read may have met the first mutable value
+                return kept;
+            }
+        }
+        return read(documents, where, depth, Map.of(), Set.of());
+    }
+
+    private Map<Object, Object> read(
+            List<Document> documents, String where, int depth, Map<Object, Object> earlier, Set<Field> changed) {
+        Set<String> changedNames = KeptReads.namesOf(changed);
         Map<Object, Object> entries = new LinkedHashMap<>();
         for (Object key : keysIn(documents, where)) {
-            values.read(documents, keys.namesOf(key), depth)
-                    .filter(this::isShown)
-                    .ifPresent(value -> entries.put(key, value));
+            List<String> names = keys.namesOf(key);
+            Object kept = Collections.disjoint(changedNames, names) ? earlier.get(key) : null;
+            Object value =
+                    kept != null ? kept : values.read(documents, names, depth).orElse(null);
+            if (value != null && isShown(value)) {
+                entries.put(key, value);
+            }
         }
         return Collections.unmodifiableMap(entries);
     }

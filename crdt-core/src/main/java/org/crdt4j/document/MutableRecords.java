@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
@@ -16,18 +15,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the data classes of a document that have a {@code var}. An update compares the record that was read with the one that the
  * application returns, so it would miss an assignment to the former. Values, which are stored whole, are not copied.
- *
- * @param changes what the codec declares about the classes of the application
  */
 @SuppressWarnings("ReferenceEquality") // a part is copied only if one of its own parts is
-record MutableRecords(DeclaredChanges changes) {
+final class MutableRecords {
 
-    /** Returns an equal record that shares no {@code var} with a record; the record itself if it has none. */
-    Object copyOf(Object record) {
-        return copyOf(Policy.ofAny(record.getClass()).under(changes), record);
-    }
+    private MutableRecords() {}
 
-    private Object copyOf(Policy<?> policy, Object record) {
+    /** Returns an equal record that shares no {@code var} with one that a policy has read; the record itself if it has none. */
+    static Object copyOf(Policy<?> policy, Object record) {
+        if (!policy.hasMutableRecords()) {
+            return record;
+        }
         RecordType description = RecordType.of(record.getClass());
         List<Component> components = policy.components();
         @Nullable Object[] values = new @Nullable Object[components.size()];
@@ -47,8 +45,8 @@ record MutableRecords(DeclaredChanges changes) {
         }
     }
 
-    private Object copyOf(FieldForm field, Object value) {
-        if (field.kind() != Kind.DOCUMENT) {
+    private static Object copyOf(FieldForm field, Object value) {
+        if (field.kind() != Kind.DOCUMENT || !field.hasMutableValues()) {
             return value;
         }
         MapForm entries = field.entries();
@@ -63,7 +61,7 @@ record MutableRecords(DeclaredChanges changes) {
                 : copyOf(field.nested(), value);
     }
 
-    private Object copyOf(FieldForm values, Map<?, ?> map) {
+    private static Object copyOf(FieldForm values, Map<?, ?> map) {
         Map<Object, Object> copy = new LinkedHashMap<>();
         boolean differs = false;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
@@ -74,7 +72,7 @@ record MutableRecords(DeclaredChanges changes) {
         return differs ? Collections.unmodifiableMap(copy) : map;
     }
 
-    private Object copyOfItems(Policy<?> policy, List<?> items) {
+    private static Object copyOfItems(Policy<?> policy, List<?> items) {
         List<Object> copy = new ArrayList<>(items.size());
         boolean differs = false;
         for (Object item : items) {

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -83,7 +81,7 @@ public final class Policy<R extends Record> {
     private final Map<String, Merging> kinds;
     private final Map<String, Object> defaults;
     private final Map<String, Policy<?>> nested;
-    private final RecordType description;
+    private final RecordReader reader;
     private final List<Component> components = new ArrayList<>();
 
     private final DeclaredChanges changes;
@@ -105,7 +103,8 @@ public final class Policy<R extends Record> {
         this.kinds = kinds;
         this.defaults = defaults;
         this.nested = nested;
-        this.description = RecordType.of(type);
+        RecordType description = RecordType.of(type);
+        this.reader = new RecordReader(this, description);
         Set<String> unknown = new HashSet<>(kinds.keySet());
         unknown.addAll(defaults.keySet());
         unknown.addAll(nested.keySet());
@@ -370,58 +369,17 @@ public final class Policy<R extends Record> {
 
     /** Returns the record or a {@link Refused}. There are several documents if the record is a {@link SplitField}. */
     Object readOrRefusal(List<Document> documents, int depth) {
-        if (depth > Document.MAX_DEPTH) {
-            throw new IllegalArgumentException(type.getName() + " is nested deeper than " + Document.MAX_DEPTH
-                    + ": make a record that contains itself Optional there");
-        }
-        @Nullable Object[] values = new @Nullable Object[components.size()];
-        @Nullable Object[] arguments = description.isDataClass() ? values.clone() : values;
-        BitSet pending = new BitSet(0);
-        for (int index = 0; index < values.length; index++) {
-            Component component = components.get(index);
-            values[index] = component.unlessHidden(component.read(documents, depth));
-            if (KotlinDefault.PENDING.equals(values[index])) {
-                pending.set(index);
-                values[index] = component.withoutKotlinDefault(depth);
-            }
-            arguments[index] = pending.get(index) && component.isRecord() ? null : component.argumentOf(values[index]);
-        }
-        for (Object argument : arguments) {
-            if (argument instanceof Refused inner) {
-                return refused(
-                        values, inner.reason().getMessage(), inner.reason().getCause(), documents);
-            }
-        }
-        try {
-            return description.construct(Arrays.asList(arguments), pending);
-        } catch (InvocationTargetException thrown) {
-            Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
-            return refused(values, RefusalMessage.of(this, documents), cause, documents);
-        }
+        return reader.read(documents, depth);
     }
 
     /** Like {@link #readOrRefusal}, for a record that may be absent. What a removal has left of it is refused too. */
     Object readPart(List<Document> documents, int depth) {
-        Object read = readOrRefusal(documents, depth);
-        if (read instanceof Refused || !new RemovalMarks(this).areIn(documents)) {
-            return read;
-        }
-        return refused(components.stream().map(component -> component.get(read)).toArray(), null, null, documents);
+        return reader.readPart(documents, depth);
     }
 
-    private Refused refused(
-            @Nullable Object[] values, @Nullable String message, @Nullable Throwable cause, List<Document> documents) {
-        List<@Nullable Object> content = Arrays.asList(values);
-        BitSet lacking = new BitSet();
-        for (int index = 0; index < values.length; index++) {
-            lacking.set(index, components.get(index).lacksValue(documents));
-        }
-        if (!documents.stream().allMatch(Document::isVacant)) {
-            new Advice(type, type.getName()).onRefusal();
-        }
-        boolean isRemainder = new RemovalMarks(this).areInRefused(documents, content);
-        String reason = isRemainder ? RefusalMessage.ofRemainder(this) : message;
-        return new Refused(content, lacking, new IllegalStateException(reason, cause), isRemainder);
+    /** Returns whether a record that was read has had a mutable part at any depth. */
+    boolean hasMutableRecords() {
+        return reader.isMutable();
     }
 
     /* adds the edits that change `before`, which may be Refused, to `after` */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes single items of a list that {@linkplain MergeById merges by id}. Each method takes time for its item and O(log n) for
- * the list, whereas reading or writing the enclosing record takes time for all items. Get it from {@link Place#records}:
+ * the list, whereas reading or writing the enclosing record copies and compares a reference for each item. Get it from {@link Place#records}:
  *
  * <pre>{@code
  * plan.update(it -> it.at("tasks").records(Task.class, "id").update(id, Task::ticked));
@@ -82,7 +82,7 @@ public final class RecordList<I> {
             return false;
         }
         I before = find(id).orElseThrow();
-        I after = change.apply(place.document().copyToChange(before));
+        I after = change.apply(type.cast(MutableRecords.copyOf(items.record().nested(), before)));
         if (!items.nameOf(after).equals(name)) {
             throw new IllegalArgumentException("the item " + name + " of " + place + " cannot get another id");
         }

@@ -129,6 +129,17 @@ record ValueForm(
         return isWhole ? Optional.of(shown) : Optional.empty();
     }
 
+    /** Returns whether reading may copy a collection into a specific class, such as {@code ArrayList}. */
+    boolean isCopiedToItsClass() {
+        if (element != null) {
+            return element.isCopiedToItsClass();
+        }
+        return entry.isEmpty()
+                && (Collection.class.isAssignableFrom(type)
+                        || Map.class.isAssignableFrom(type)
+                        || Map.Entry.class.isAssignableFrom(type));
+    }
+
     /* If the record declares a class that the codec lacks, an unknown value is a mistake here, and not a value of a later version. */
     private boolean lacksRegistration() {
         if (element != null || !entry.isEmpty()) {

@@ -35,7 +35,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Returns the document as a record, by the policy of its annotations. Takes time for the whole record.
+     * Returns the document as a record, by the policy of its annotations. Parts that have not changed since the last read are the same objects, unless they are mutable.
      *
      * @param <R> the record
      * @param type its class; if it is in a named module, that module has to open its package to {@code org.crdt4j.core}
@@ -147,8 +147,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Reads a record and writes its changes, as one event. Reading takes time for the whole record; a change {@linkplain #update(Consumer) by
-     * path} does not.
+     * Reads a record and writes its changes, as one event. Only the parts that have changed are built and written.
      *
      * @param <R> the record
      * @param change creates the new record from the current one; it may only read the replica
@@ -160,8 +159,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Reads a record and writes its changes, as one event. Reading takes time for the whole record; a change {@linkplain #update(Consumer) by
-     * path} does not.
+     * Reads a record and writes its changes, as one event. Only the parts that have changed are built and written.
      *
      * @param <R> the record
      * @param policy maps its components to fields
@@ -188,12 +186,8 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     /** Like {@link #update(Class, UnaryOperator)}, for a record or a Kotlin data class. */
     @InternalApi
     public <T> void updateAny(Class<T> type, UnaryOperator<T> change) {
-        object.update(document -> {
-            T before = document.readAny(type);
-            T after = change.apply(document.copyToChange(before));
-            object.checkUpdate(trial -> trial.writeAny(before, after));
-            document.writeAny(before, after);
-        });
+        object.update(document -> document.updateAny(
+                type, change, (before, after) -> object.checkUpdate(trial -> trial.writeAny(before, after))));
     }
 
     /** Returns the fields by name, as the {@linkplain Replica#plainValue plain values} that a JSON library writes. */

@@ -24,6 +24,7 @@ import org.crdt4j.testkit.LawViolation
 import org.crdt4j.testkit.RecordLaws
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertNull
+import org.junit.jupiter.api.Assertions.assertSame
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.assertThrows
@@ -282,6 +283,19 @@ class DocumentsTest {
             (0L until 30L).forEach(laws::check)
         }
         assertEquals("KeepsBothEdits", assertThrows<LawViolation> { RecordLaws.of(Specific::class.java).check() }.law())
+    }
+
+    @Test
+    fun unchangedItemsAreTheSameObjects_unlessTheyHaveAVar() {
+        dublin.doc.write(Book(Page(Tick(1), null, listOf(Tick(2))), Page(Step("a", "up"), null, listOf(Step("b", "down")))))
+        val first = dublin.doc.read<Book>()
+        first.ticks.first.done = true
+        first.ticks.all[0].done = true
+        dublin.doc.update<Book> { it.copy(steps = it.steps.copy(all = it.steps.all + Step("c", "out"))) }
+        val second = dublin.doc.read<Book>()
+
+        assertEquals(Page(Tick(1), null, listOf(Tick(2))), second.ticks)
+        assertSame(first.steps.all[0], second.steps.all[0])
     }
 
     @Test

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.crdt4j.internal.RecordPart;
+import org.crdt4j.internal.RecordType;
+import org.crdt4j.platform.PerClass;
+import org.jspecify.annotations.Nullable;
+
+/** Tells whether the application can change an instance that was read. Such an instance must not be returned by a second read. */
+@SuppressWarnings("ReferenceEquality") // what a constructor has kept is the same object
+final class Immutability {
+
+    private static final Set<Class<?>> SIMPLE = Set.of(
+            String.class,
+            Boolean.class,
+            Character.class,
+            Byte.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            BigInteger.class,
+            BigDecimal.class,
+            UUID.class);
+
+    private static final List<String> READ_ONLY_COLLECTIONS = List.of(
+            "java.util.ImmutableCollections$",
+            "java.util.Collections$Unmodifiable",
+            "java.util.Collections$Empty",
+            "java.util.Collections$Singleton",
+            "kotlin.collections.Empty");
+
+    private static final PerClass<Boolean> HAS_ONLY_FINAL_COMPONENTS = new PerClass<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            int fields = 0;
+            for (Class<?> each = type; each != null; each = each.getSuperclass()) {
+                for (Field field : each.getDeclaredFields()) {
+                    fields += Modifier.isStatic(field.getModifiers()) ? 0 : 1;
+                }
+            }
+            try {
+                List<RecordPart> parts = RecordType.of(type).parts();
+                return fields == parts.size() && parts.stream().noneMatch(RecordPart::isMutable);
+            } catch (IllegalArgumentException closed) { // a record with a custom codec need not be accessible
+                return false;
+            }
+        }
+    };
+
+    private Immutability() {}
+
+    /** Returns whether a record has nothing mutable apart from the arguments of its constructor. */
+    static boolean addsNothingMutable(Object record, @Nullable Object[] arguments) {
+        if (!HAS_ONLY_FINAL_COMPONENTS.get(record.getClass())) {
+            return false;
+        }
+        List<RecordPart> parts = RecordType.of(record.getClass()).parts();
+        for (int index = 0; index < arguments.length; index++) {
+            if (!isSafe(parts.get(index).valueIn(record), arguments[index])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /* Whether a value is the given one, or is known to be immutable apart from the elements that it shares with that. */
+    private static boolean isSafe(@Nullable Object value, @Nullable Object given) {
+        if (value == null || value == given || value instanceof Enum || SIMPLE.contains(value.getClass())) {
+            return true;
+        }
+        if (value instanceof Optional<?> optional) {
+            return isSafe(optional.orElse(null), given instanceof Optional<?> other ? other.orElse(null) : null);
+        }
+        String name = value.getClass().getName();
+        if (READ_ONLY_COLLECTIONS.stream().anyMatch(name::startsWith)) {
+            return hasSafeElements(value, given);
+        }
+        if (RecordType.describes(value.getClass())) {
+            return HAS_ONLY_FINAL_COMPONENTS.get(value.getClass())
+                    && RecordType.of(value.getClass()).parts().stream()
+                            .allMatch(part -> isSafe(part.valueIn(value), null));
+        }
+        return name.startsWith("java.time.") || name.startsWith("j$.time.");
+    }
+
+    private static boolean hasSafeElements(Object value, @Nullable Object given) {
+        if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .allMatch(entry -> isSafe(entry.getKey(), null) && isSafe(entry.getValue(), null));
+        }
+        if (!(value instanceof Collection<?> elements)) {
+            return false;
+        }
+        Iterator<?> others = (given instanceof Collection<?> other ? other : List.of()).iterator();
+        for (Object element : elements) {
+            if (!isSafe(element, others.hasNext() ? others.next() : null)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

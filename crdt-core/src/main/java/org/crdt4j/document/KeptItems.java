@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shown items of a list that {@linkplain MergeById merges by id}, as {@link KeptReads} keeps them.
+ *
+ * @param items the items in their order
+ * @param positions the index of each item, by its name
+ */
+record KeptItems(List<Object> items, Map<String, Integer> positions) {
+
+    /** Reads a list, and takes its unchanged items from an earlier result. */
+    static KeptItems of(Document list, ItemForm form, int depth, @Nullable KeptItems earlier, Set<Field> changed) {
+        Function<String, Optional<Object>> reader = name -> list.field(new Field(name, Kind.DOCUMENT))
+                .flatMap(fields -> form.read((Document) fields, name, depth + 1))
+                .filter(item -> !(item instanceof Refused));
+        KeptItems edited = earlier == null ? null : earlier.withEdits(changed, reader);
+        if (edited != null) {
+            return edited;
+        }
+        Set<String> names = StoredItems.namesIn(list);
+        List<Object> items = new ArrayList<>(names.size());
+        Map<String, Integer> positions = new HashMap<>();
+        for (String name : names) {
+            Object item =
+                    earlier == null || changed.contains(new Field(name, Kind.DOCUMENT)) ? null : earlier.itemWith(name);
+            item = item != null ? item : reader.apply(name).orElse(null);
+            if (item != null) {
+                positions.put(name, items.size());
+                items.add(item);
+            }
+        }
+        return new KeptItems(Collections.unmodifiableList(items), positions);
+    }
+
+    private @Nullable Object itemWith(String name) {
+        Integer position = positions.get(name);
+        return position == null ? null : items.get(position);
+    }
+
+    /* Returns null if an item has appeared, disappeared or moved. Otherwise only the references to the items are copied. */
+    private @Nullable KeptItems withEdits(Set<Field> changed, Function<String, Optional<Object>> reader) {
+        Object[] copy = items.toArray();
+        for (Field field : changed) {
+            Integer position = field.kind() == Kind.DOCUMENT ? positions.get(field.name()) : null;
+            Object item = position == null ? null : reader.apply(field.name()).orElse(null);
+            if (position == null || item == null) {
+                return null;
+            }
+            copy[position] = item;
+        }
+        return new KeptItems(Collections.unmodifiableList(Arrays.asList(copy)), positions);
+    }
+}
