@@ -29,10 +29,10 @@ final class RefusalMessage {
         String remedy = RecordType.isRecord(policy.type())
                 ? ": declare a default with @OrElse or Policy.orElse, or make the component Optional."
                 : ": give the parameter a default, or make it nullable.";
-        return refusal + "There is no value for " + absent + remedy + causeOfAbsence(policy, documents);
+        return refusal + "There is no value for " + absent + remedy + causeOfAbsence(documents);
     }
 
-    private static String causeOfAbsence(Policy<?> policy, List<Document> documents) {
+    private static String causeOfAbsence(List<Document> documents) {
         if (documents.stream().allMatch(Document::isVacant)) {
             return " If the document does not exist yet, write a record first, or read it with find. If a nested record may be absent,"
                     + " declare it as Optional";
