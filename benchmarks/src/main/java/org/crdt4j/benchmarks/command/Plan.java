@@ -291,7 +291,8 @@ final class Plan {
             List<Integer> sizes = ManyObjects.sizes(request.mode());
             probes.add(Probe.replicas(sizes.stream().map(size -> "" + size).toList()));
         }
-        if (wantsOneOf(Measure.CHANGE_KEYSTROKE_BYTES)) {
+        if (wantsOneOf(
+                Measure.CHANGE_KEYSTROKE_BYTES, Measure.CHANGE_RECORD_EDIT_BYTES, Measure.CHANGE_RECORD_READ_BYTES)) {
             probes.add(Probe.CHANGES);
         }
         if (wantsOneOf(Measure.STORED_BYTES)) {

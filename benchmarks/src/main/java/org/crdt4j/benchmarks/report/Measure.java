@@ -187,6 +187,9 @@ public enum Measure {
     CHANGE_KEYSTROKE_BYTES(CHANGES, "W13", "bytes for a peer that is one keystroke behind", "change-keystroke-bytes"),
     CHANGE_NEWCOMER_BYTES(CHANGES, "W13", "bytes for a new replica after N transactions", "change-newcomer-bytes"),
     CHANGE_DATA_BYTES(CHANGES, "W13", "the same data, written without transactions", "change-data-bytes"),
+    CHANGE_RECORD_EDIT_BYTES(
+            CHANGES, "W13", "bytes allocated to edit one of N items of a record", "change-record-edit-bytes"),
+    CHANGE_RECORD_READ_BYTES(CHANGES, "W13", "bytes allocated to read that record again", "change-record-read-bytes"),
     CHANGE_INCREMENT(CHANGES, "W13", "increment", "W13Change.increment"),
     CHANGE_ADD(CHANGES, "W13", "add", "W13Change.add"),
     CHANGE_PUT(CHANGES, "W13", "put", "W13Change.put"),

@@ -17,8 +17,8 @@ class ChangeProbeTest {
 
     @Test
     void bytes_areCountedForBothVersions() throws Exception {
-        List<Figure> figures = new Results(ChangeProbe.count(1_000, 10)).figures(Section.CHANGES);
-        assertEquals(6, figures.size());
+        List<Figure> figures = new Results(ChangeProbe.count(1_000, 10, 10)).figures(Section.CHANGES);
+        assertEquals(8, figures.size());
         figures.forEach(figure -> assertTrue(figure.value() > 0, figure::toString));
     }
 
