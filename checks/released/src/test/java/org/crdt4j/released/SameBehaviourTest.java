@@ -47,6 +47,7 @@ final class SameBehaviourTest {
         add(programs, CollectionStories::new, ReleasedVersion.V0_1_0);
         add(programs, TextStories::new, ReleasedVersion.V0_2_0);
         add(programs, SpaceStories::new, ReleasedVersion.V0_3_0);
+        add(programs, RecordStories::new, ReleasedVersion.V0_3_0);
         return programs;
     }
 
