@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.crdt4j.internal.CollectionConverter;
 import org.crdt4j.internal.RecordPart;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +95,7 @@ record CollectionShape(
         return RecordEdit.of(text, isRemoval, value -> changed(value, change));
     }
 
-    private Object with(@Nullable Object value, Object key, UnaryOperator<@Nullable Object> change) {
+    private Object with(@Nullable Object value, Object key, RecordEdit.Change change) {
         return changed(value, all -> all.computeIfPresent(key, (any, element) -> change.apply(element)) != null);
     }
 

@@ -4,8 +4,6 @@ package org.crdt4j.testkit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param isRemoval whether it removes that part
  * @param change returns the changed record, or throws {@link Unfit}
  */
-record RecordEdit(List<Object> field, String text, boolean isRemoval, UnaryOperator<@Nullable Object> change) {
+record RecordEdit(List<Object> field, String text, boolean isRemoval, Change change) {
+
+    /** Changes a value. */
+    interface Change {
+        @Nullable
+        Object apply(@Nullable Object value);
+    }
+
+    /** Applies the change of a part to the value that contains it. */
+    interface Enclosing {
+        Object apply(@Nullable Object value, Change ofPart);
+    }
 
     /** Thrown if a constructor refuses an edit, or if the edited part is missing. */
     static final class Unfit extends RuntimeException {
@@ -28,15 +37,12 @@ record RecordEdit(List<Object> field, String text, boolean isRemoval, UnaryOpera
     }
 
     /** Returns an edit of a value as a whole. */
-    static RecordEdit of(String text, boolean isRemoval, UnaryOperator<@Nullable Object> change) {
+    static RecordEdit of(String text, boolean isRemoval, Change change) {
         return new RecordEdit(List.of(), " " + text, isRemoval, change);
     }
 
     /** Returns this edit as one of the enclosing value, given the step to the edited part and a way to change it. */
-    RecordEdit within(
-            Object step,
-            String name,
-            BiFunction<@Nullable Object, UnaryOperator<@Nullable Object>, @Nullable Object> enclosing) {
+    RecordEdit within(Object step, String name, Enclosing enclosing) {
         return new RecordEdit(field, "/" + name + text, isRemoval, value -> enclosing.apply(value, change)).at(step);
     }
 

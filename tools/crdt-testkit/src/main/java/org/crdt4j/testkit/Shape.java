@@ -3,13 +3,14 @@ package org.crdt4j.testkit;
 
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.crdt4j.document.PlainValues;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
@@ -32,8 +33,14 @@ interface Shape {
         return value instanceof String text ? '"' + text + '"' : String.valueOf(PlainValues.of(value));
     }
 
+    /** Makes random values. */
+    interface Values {
+        @Nullable
+        Object apply(Random random);
+    }
+
     /** Values without parts. */
-    record Single(Function<Random, ? extends @Nullable Object> values) implements Shape {
+    record Single(Values values) implements Shape {
         @Override
         public @Nullable Object random(Random random, int depth) {
             return values.apply(random);
@@ -153,18 +160,20 @@ interface Shape {
             return edits;
         }
 
-        private Object with(@Nullable Object record, RecordPart changed, UnaryOperator<@Nullable Object> change) {
+        private Object with(@Nullable Object record, RecordPart changed, RecordEdit.Change change) {
             Object old = Objects.requireNonNull(record);
             List<RecordPart> parts = RecordType.of(type).parts();
-            @Nullable
-            Object[] values = parts.stream().map(part -> part.valueIn(old)).toArray();
+            @Nullable Object[] values = new @Nullable Object[parts.size()];
+            for (int index = 0; index < values.length; index++) {
+                values[index] = parts.get(index).valueIn(old);
+            }
             values[parts.indexOf(changed)] = change.apply(changed.valueIn(old));
             return construct(values);
         }
 
         private Object construct(@Nullable Object[] values) {
             try {
-                return RecordType.of(type).construct(values);
+                return RecordType.of(type).construct(Arrays.asList(values), new BitSet());
             } catch (InvocationTargetException refusal) {
                 throw new RecordEdit.Unfit(refusal.getCause());
             }

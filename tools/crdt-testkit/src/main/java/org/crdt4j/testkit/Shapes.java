@@ -78,7 +78,7 @@ record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplie
     private Shape ofComponent(Type owner, RecordPart part, boolean isId) {
         Function<Random, ? extends @Nullable Object> given = supplied.get(List.of(part.owner(), part.name()));
         if (given != null) {
-            return new Shape.Single(given);
+            return new Shape.Single(given::apply);
         }
         MergeAs as = part.annotation(MergeAs.class);
         MergeByKey byKey = part.annotation(MergeByKey.class);
@@ -117,7 +117,7 @@ record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplie
         Function<Random, ? extends @Nullable Object> values =
                 given != null ? given : SimpleValues.of(raw, declared.isPositive ? 1 : 0);
         if (values != null && !RecordType.describes(raw)) {
-            return new Shape.Single(values);
+            return new Shape.Single(values::apply);
         }
         if (Map.class.isAssignableFrom(raw)) {
             return new CollectionShape(
