@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.internal.RecordType;
 
 /**
  * Finds out whether a change of a document changes one component of the items of a list or a map, such as {@code lines.price}. An item that
@@ -51,6 +50,11 @@ public final class ProtectedItems {
         }
         Component unused = policy.named(names.get(names.size() - 1));
         return hasItems ? Optional.of(new ProtectedItems(Policy.ofAny(type), names)) : Optional.empty();
+    }
+
+    /** Returns the check for a path that leads through no list or map. */
+    public static ProtectedItems ofField(Class<?> type, String path) {
+        return new ProtectedItems(Policy.ofAny(type), List.of(path.split("\\.", -1)));
     }
 
     private static Optional<Policy<?>> recordsIn(FieldForm form) {
@@ -107,12 +111,11 @@ public final class ProtectedItems {
             return inList(list.items(), names, place);
         }
         Policy<?> policy = form.nested();
-        return inRecord(policy, names, place.shownIf(documents -> !isRemainder(policy, documents)));
+        return inRecord(policy, names, place.shownIf(documents -> !isHidden(policy, documents)));
     }
 
-    private static boolean isRemainder(Policy<?> policy, List<Document> documents) {
-        return RecordType.isDataClass(policy.type())
-                && Refused.isRemainder(ProtectedValue.orFault(() -> policy.readOrRefusal(documents, 1)));
+    private static boolean isHidden(Policy<?> policy, List<Document> documents) {
+        return ProtectedValue.orFault(() -> policy.readPart(documents, 1)) instanceof Refused;
     }
 
     private static boolean inMap(MapForm map, List<String> names, ComparedPlace place) {

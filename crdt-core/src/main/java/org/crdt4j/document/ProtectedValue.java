@@ -77,14 +77,30 @@ record ProtectedValue(Policy<?> policy, List<String> names) {
         } else if (!isDefault && record.isDeleted()) {
             return true;
         } else if (component.field().kind() == Kind.REGISTER) {
-            return place.paths().stream().anyMatch(path -> writesOtherValue(place, path, value));
+            return place.paths().stream().anyMatch(path -> writesOtherValue(record, path, value));
         }
         boolean isNew = place.paths().stream()
                 .allMatch(path ->
                         place.before().field(path, component.field().kind()).isEmpty());
+        if (!isNew && component.isRecord() && !component.isOptional()) {
+            return place.isWrittenAs(kind -> kind != Kind.DOCUMENT) || isWrittenInside(place);
+        }
         return place.isWrittenAs(kind -> kind != component.field().kind() || !isNew)
                 || (component.isRecord()
                         && !misfitsIn(place.before(), place).containsAll(misfitsIn(place.after(), place)));
+    }
+
+    /* A device that creates the record offline stores the defaults of a nested one, so each of its components is checked by itself. */
+    private boolean isWrittenInside(ComparedPlace nested) {
+        Set<String> others = nested.namesToVisit();
+        for (Component component : first().nested().components()) {
+            ProtectedValue part = new ProtectedValue(first().nested(), List.of(component.name()));
+            if (part.isWritten(nested, part.valueIn(nested.shownAfter()), true)) {
+                return true;
+            }
+            component.storedNames().forEach(name -> others.removeAll(List.of(name, Copies.noteOf(name))));
+        }
+        return others.stream().anyMatch(name -> nested.at(List.of(name)).isWrittenAs(kind -> true));
     }
 
     private Set<String> misfitsIn(ComparedPlace.Side side, ComparedPlace place) {
@@ -94,16 +110,23 @@ record ProtectedValue(Policy<?> policy, List<String> names) {
         return misfits;
     }
 
-    /* A register may be written again with its value, since that is how a user corrects it. */
-    private boolean writesOtherValue(ComparedPlace place, List<String> path, @Nullable Object value) {
-        if (!(place.after().field(path, Kind.REGISTER).orElse(null) instanceof LastWriterWinsRegister<?> register)) {
+    /* A register may be written again with its value, since that is how a user corrects it. A stored default loses to every other
+     * write, and shows what an absent field would show. */
+    private boolean writesOtherValue(ComparedPlace record, List<String> path, @Nullable Object value) {
+        if (!(record.after().field(path, Kind.REGISTER).orElse(null) instanceof LastWriterWinsRegister<?> register)) {
             return false;
         }
-        CausalContext earlier = place.before().writesOf(path, Kind.REGISTER);
+        CausalContext earlier = record.before().writesOf(path, Kind.REGISTER);
         DotFun<? extends Stamped<?>> writes = register.frozenStore();
         for (int index = 0; index < writes.size(); index++) {
-            Object stored = writes.value(index).value();
-            if (!earlier.covers(writes.dot(index)) && !Objects.deepEquals(value, orFault(() -> shown(stored)))) {
+            Stamped<?> write = writes.value(index);
+            if (earlier.covers(writes.dot(index))) {
+                continue;
+            }
+            Object written = orFault(() -> shown(write.value()));
+            if (!Objects.deepEquals(value, written)
+                    && !(write.time().equals(Place.INITIAL_TIME)
+                            && Objects.deepEquals(written, orFault(() -> defaultIn(record.shownAfter()))))) {
                 return true;
             }
         }
@@ -142,7 +165,7 @@ record ProtectedValue(Policy<?> policy, List<String> names) {
     private @Nullable Object defaultIn(List<Document> documents) {
         Object value = first().read(List.of(), 1);
         if (KotlinDefault.PENDING.equals(value)) {
-            value = kotlinDefaultBeside(ItemForm.accepted(policy.readOrRefusal(documents, 1)));
+            value = kotlinDefaultBeside(Refused.accepted(policy.readOrRefusal(documents, 1)));
         }
         return value instanceof Refused && names.size() > 1 ? inner().defaultIn(nestedIn(documents)) : within(value);
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
+import java.util.Arrays;
 
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +11,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.Inventory;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.Kind;
@@ -69,7 +67,7 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
                 }
             }
             for (Map.Entry<String, ProtectedItems> items : inItems.entrySet()) {
-                if (isChanged(upload, name, items.getValue())) {
+                if (isChanged(upload, name, items.getValue(), path -> upload.deletesDocument(name, path))) {
                     return refusal(items.getKey(), name);
                 }
             }
@@ -81,8 +79,7 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
         return Verdict.refuse("clients cannot change '" + component + "' of '" + name + "'");
     }
 
-    private static boolean isChanged(Upload upload, String name, ProtectedItems items) {
-        Predicate<List<String>> deletes = path -> upload.deletesDocument(name, path);
+    private static boolean isChanged(Upload upload, String name, ProtectedItems items, Predicate<List<String>> deletes) {
         return upload.before()
                 .document(name)
                 .read((Document before) -> upload.after()
@@ -100,36 +97,17 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
         List<List<String>> paths = upload.after()
                 .document(name)
                 .read((Document document) -> Policy.ofAny(type).storedPathsOf(document, component));
-        Map<Path, CausalContext> before = writesAt(upload.before(), name, paths);
-        for (Map.Entry<Path, CausalContext> field :
-                writesAt(upload.after(), name, paths).entrySet()) {
-            CausalContext earlier = before.get(field.getKey());
-            /* A register may be written again with its value, since that is how a user corrects it. */
-            boolean isWritten = earlier == null
-                    ? !before.isEmpty()
-                    : field.getKey().kind() != Kind.REGISTER && !earlier.covers(field.getValue());
-            List<String> names = field.getKey().names();
-            if (isWritten || isUpdated(upload, name, names) || isInsideDeletion(upload, name, names)) {
-                return true;
-            }
-        }
-        return false;
+        return isChanged(upload, name, ProtectedItems.ofField(type, component), path -> false)
+                || paths.stream()
+                        .anyMatch(path -> isUpdated(upload, name, path)
+                                || (isStored(upload, name, path) && isInsideDeletion(upload, name, path)));
     }
 
-    /* returns the events of the content of each field at some paths */
-    private static Map<Path, CausalContext> writesAt(ReplicaObjects objects, String name, List<List<String>> paths) {
-        return objects.document(name).read((Document document) -> {
-            Map<Path, CausalContext> writes = new HashMap<>();
-            for (List<String> path : paths) {
-                for (Kind kind : Kind.values()) {
-                    Path address = new Path(path, kind);
-                    document.field(address)
-                            .ifPresent(field -> writes.put(
-                                    address, Inventory.of(field.frozenStore()).elements()));
-                }
-            }
-            return writes;
-        });
+    private static boolean isStored(Upload upload, String name, List<String> path) {
+        return upload.after()
+                .document(name)
+                .read((Document document) -> Arrays.stream(Kind.values())
+                        .anyMatch(kind -> document.field(new Path(path, kind)).isPresent()));
     }
 
     private static boolean isUpdated(Upload upload, String name, List<String> stored) {

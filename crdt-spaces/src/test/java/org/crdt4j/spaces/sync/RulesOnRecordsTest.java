@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
 
+import static org.crdt4j.faults.Line.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
+import org.crdt4j.document.OrElse;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
@@ -40,13 +43,27 @@ final class RulesOnRecordsTest {
 
     record Draft(boolean approved, String title) {}
 
+    record Fee(int cents, @OrElse("19") int tax) {}
+
+    record Visit(int id, String note, Fee fee, int rank) {}
+
+    record Extra(String note, Fee fee, int rank) {}
+
+    record Offer(String title, Fee fee, @MergeById("id") List<Visit> visits, @MergeByKey Map<String, Extra> extras) {
+        static Offer of(String text, Fee fee, int rank) {
+            Visit visit = new Visit(1, text, fee, rank);
+            return new Offer(text, fee, List.of(visit), Map.of("a", new Extra(text, fee, rank)));
+        }
+    }
+
     private final Devices devices = new Devices();
     private final Server server = devices.server(
             new MemoryStore(),
             settings -> settings,
             endpoint -> endpoint.rule(UploadRule.documents("roster", Roster.class))
                     .rule(UploadRule.readOnly("roster", Roster.class, "owner", "approved"))
-                    .rule(UploadRule.readOnly("draft", Draft.class, "approved")));
+                    .rule(UploadRule.readOnly("draft", Draft.class, "approved"))
+                    .rule(UploadRule.readOnly("offer", Offer.class, "fee", "visits.fee", "visits.rank", "extras.fee", "extras.rank")));
     private final Device ann = devices.device("ann", server);
     private final Space office = server.space("s");
 
@@ -89,6 +106,49 @@ final class RulesOnRecordsTest {
         assertEquals(
                 new Roster("Cy", false, "June", Map.of()),
                 office.document("roster").read(Roster.class));
+    }
+
+    private List<String> refusalsOfAnOfflineCreation(Fee fee) {
+        ann.goOffline("s");
+        ann.space("s").document("offer").write(Offer.of("Roof", fee, 0));
+        long written = System.currentTimeMillis();
+        until(() -> System.currentTimeMillis() > written + 1);
+        Processes.done(office.confirm(() -> office.document("offer").write(Offer.of("Roof", new Fee(500, 7), 3))));
+        ann.goOnline();
+        return refusals();
+    }
+
+    @Test
+    void defaultsOfProtectedRecordsAndItems_areAcceptedBesideTheValuesOfTheServer() {
+        assertEquals(List.of(), refusalsOfAnOfflineCreation(new Fee(0, 19)));
+        assertEquals(Offer.of("Roof", new Fee(500, 7), 3), office.document("offer").read(Offer.class));
+    }
+
+    @Test
+    void losingValueInAProtectedRecord_isRefused() {
+        assertEquals(List.of("clients cannot change 'fee' of 'offer'"), refusalsOfAnOfflineCreation(new Fee(1, 19)));
+    }
+
+    @Test
+    void defaultOfAnotherClass_isRefusedAlthoughItLoses() {
+        record Approved(@OrElse("true") boolean approved) {}
+        ann.goOffline("s");
+        ann.space("s").document("draft").write(new Approved(true));
+        Processes.done(office.confirm(
+                () -> office.document("draft").update(it -> it.at("approved").assign(false))));
+        ann.goOnline();
+
+        assertEquals(List.of("clients cannot change 'approved' of 'draft'"), refusals());
+    }
+
+    @Test
+    void editThatTouchesAProtectedField_isAccepted() {
+        Fee fee = new Fee(500, 7);
+        Processes.done(office.confirm(() -> office.document("offer").write(Offer.of("Roof", fee, 3))));
+        ann.synced("s").document("offer").write(Offer.of("Wall", fee, 3));
+
+        assertEquals(List.of(), refusals());
+        assertEquals(Offer.of("Wall", fee, 3), office.document("offer").read(Offer.class));
     }
 
     @Test
