@@ -2,8 +2,6 @@
 package org.crdt4j.document;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param items the items in their order
  * @param positions the index of each item, by its name
  */
-record KeptItems(List<Object> items, Map<String, Integer> positions) {
+record KeptItems(SharedList items, Map<String, Integer> positions) {
 
     /** Reads a list, and takes its unchanged items from an earlier result. */
     static KeptItems of(Document list, ItemForm form, int depth, @Nullable KeptItems earlier, Set<Field> changed) {
@@ -41,7 +39,7 @@ record KeptItems(List<Object> items, Map<String, Integer> positions) {
                 items.add(item);
             }
         }
-        return new KeptItems(Collections.unmodifiableList(items), positions);
+        return new KeptItems(SharedList.of(items), positions);
     }
 
     private @Nullable Object itemWith(String name) {
@@ -49,17 +47,17 @@ record KeptItems(List<Object> items, Map<String, Integer> positions) {
         return position == null ? null : items.get(position);
     }
 
-    /* Returns null if an item has appeared, disappeared or moved. Otherwise only the references to the items are copied. */
+    /* Returns null if an item has appeared, disappeared or moved.  */
     private @Nullable KeptItems withEdits(Set<Field> changed, Function<String, Optional<Object>> reader) {
-        Object[] copy = items.toArray();
+        SharedList edited = items;
         for (Field field : changed) {
             Integer position = field.kind() == Kind.DOCUMENT ? positions.get(field.name()) : null;
             Object item = position == null ? null : reader.apply(field.name()).orElse(null);
             if (position == null || item == null) {
                 return null;
             }
-            copy[position] = item;
+            edited = edited.with(position, item);
         }
-        return new KeptItems(Collections.unmodifiableList(Arrays.asList(copy)), positions);
+        return new KeptItems(edited, positions);
     }
 }

@@ -3,6 +3,7 @@ package org.crdt4j.document;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
             KeptItems kept =
                     KeptReads.of(list, this, (earlier, changed) -> KeptItems.of(list, form, depth, earlier, changed));
             if (!kept.items().isEmpty() && !item.hasMutableValues()) { // this read may have met the first mutable item
-                return Optional.of(kept.items());
+                return Optional.of(Collections.unmodifiableList(kept.items()));
             }
         }
         Map<String, Object> items = itemsOf(form, lists, depth);

@@ -54,6 +54,20 @@ final class KeptRecordsTest extends TwoWriters {
         }
     }
 
+    @Test
+    void editsOfALongList_leaveTheListsOfEarlierReadsAsTheyWere() {
+        Album expected = Album.of(600);
+        ann.write(expected);
+        Album first = ann.read(Album.class);
+        for (int index : new int[] {0, 255, 256, 511, 512, 599}) {
+            expected = expected.played(index);
+            ann.update(Album.class, it -> it.played(index));
+            assertEquals(expected, ann.read(Album.class));
+        }
+
+        assertEquals(Album.of(600), first);
+    }
+
     private static RecordList<Song> songsIn(Document album) {
         return album.at("songs").records(Song.class, "id");
     }
