@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.document.Checklists.Plan;
@@ -428,11 +428,11 @@ class ListsByIdTest extends TwoWriters {
     }
 
     record Watched(int id, String title) {
-        static final AtomicInteger ASKED = new AtomicInteger();
+        static final Set<Integer> ASKED = ConcurrentHashMap.newKeySet();
 
         @Override
         public int id() {
-            ASKED.incrementAndGet();
+            ASKED.add(id);
             return id;
         }
     }
@@ -448,10 +448,10 @@ class ListsByIdTest extends TwoWriters {
         ann.write(before);
         items.set(100, new Watched(100, "done"));
 
-        Watched.ASKED.set(0);
+        Watched.ASKED.clear();
         ann.write(before, new Many(items));
 
-        assertTrue(Watched.ASKED.get() < 100, Watched.ASKED::toString);
+        assertEquals(Set.of(100), Watched.ASKED);
         assertEquals(new Many(items), ann.read(Many.class));
     }
 }

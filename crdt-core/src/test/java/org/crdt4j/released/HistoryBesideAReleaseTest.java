@@ -16,8 +16,8 @@ class HistoryBesideAReleaseTest {
         released.receive(today.messages());
     }
 
-    /* The release stores a false only over a true, and today's version always stores it. */
-    private static String withoutDefault(String plain) {
+    /* Today's version stores a written false, which the release leaves out. That is the only difference between their writes. */
+    private static String withoutFalse(String plain) {
         return plain.replaceFirst("active=false(, )?", "");
     }
 
@@ -51,8 +51,8 @@ class HistoryBesideAReleaseTest {
 
                 assertSame(notUpgraded, today, document);
                 assertSame(notUpgraded, released, document);
-                assertEquals(
-                        withoutDefault(notUpgraded.plain(document)), withoutDefault(today.plain(document)), document);
+                assertEquals(released.plain(document), today.plain(document), document);
+                assertEquals(withoutFalse(notUpgraded.plain(document)), withoutFalse(today.plain(document)), document);
             }
         }
     }
