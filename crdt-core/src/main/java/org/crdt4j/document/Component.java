@@ -267,14 +267,28 @@ final class Component {
 
     /** Returns whether a register is stored with a constant or a class that this version does not have. */
     boolean isUnknownIn(List<Document> documents) {
-        return lacksValue(documents)
-                && field.isIn(documents, history.names())
-                && !field.isEmptyIn(documents, history.names());
+        return lacksValue(documents) && hasContentIn(documents);
+    }
+
+    boolean hasContentIn(List<Document> documents) {
+        return field.isIn(documents, history.names()) && !field.isEmptyIn(documents, history.names());
     }
 
     /** Returns whether this is a register whose field no write of the record removes. */
     boolean isNeverCleared() {
         return isPlainRegister() && (orElse != null || part.excludesNull());
+    }
+
+    /** Returns whether an empty field of this component is read like an absent one, by every version of its record. */
+    boolean mayHaveEmptyField() {
+        return history.names().size() == 1
+                && field.compound() == null
+                && (kind == Kind.REGISTER || (whereAbsent == null && !isRecord && !optional));
+    }
+
+    /** Returns whether a write of the record can remove the field. */
+    boolean mayBeCleared() {
+        return kind == Kind.REGISTER ? !isNeverCleared() : optional || kind == Kind.MULTI_VALUE;
     }
 
     boolean excludesNull() {
@@ -297,6 +311,7 @@ final class Component {
             Document root,
             List<List<String>> paths,
             boolean usesEarlyNames,
+            Presence presence,
             @Nullable Object before,
             Object record,
             List<Runnable> edits) {
@@ -324,6 +339,10 @@ final class Component {
                 && content(after) == null
                 && (whereAbsent != null || hasOtherKotlinDefault(record, 0))) {
             edits.add(() -> places.get(0).assign(FieldForm.NULL));
+            return;
+        }
+        if (content(after) == null && paths.get(0).isEmpty() && presence.dependsOn(this, root, record)) {
+            edits.add(() -> places.get(0).clearRegister());
             return;
         }
         if (whereAbsent != null && kind != Kind.REGISTER && places.stream().noneMatch(place -> place.has(kind))) {

@@ -26,6 +26,7 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.NestingMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A tree of named fields, each with its own {@link Kind}: a record or JSON-like object that several replicas can edit (Riak map, nested
@@ -58,13 +59,11 @@ public final class Document
     /** The maximum number of names in a path. */
     public static final int MAX_DEPTH = 16;
 
-    /** An empty field that lets a document exist whose record has only nulls and empty parts. No key of a map or of JSON gets this kind. */
-    static final Field WRITTEN = new Field("@written", Kind.MULTI_VALUE);
-
     private static final CausalType<Document, DotMap<Field, KeyStore<FieldStore>>, MapChange<Path, Optional<Object>>>
             TYPE = new CausalType<>("document", DotMap.empty(), Document::new, new DocumentFormat(0));
 
     private int updates;
+    private @Nullable MovedItems movedItems;
 
     /**
      * Creates a document without fields.
@@ -131,12 +130,13 @@ public final class Document
         return type.cast(Refused.accepted(bound(Policy.ofAny(type)).readOrRefusal(List.of(this), 1)));
     }
 
-    /** Like {@link #readAny}, but empty if the document is vacant, or has only what a concurrent removal has left of the record. */
+    /** Like {@link #readAny}, but empty if the document is vacant, or has only what a concurrent removal may have left of the record. */
     @InternalApi
     public <T> Optional<T> findAny(Class<T> type) {
         Policy<?> policy = bound(Policy.ofAny(type));
         Object read = isVacant() ? null : policy.readOrRefusal(List.of(this), 1);
-        return read == null || Refused.isRemainder(read)
+        return read == null
+                        || (read instanceof Refused refused && (refused.isRemainder() || refused.lacksProperty(policy)))
                 ? Optional.empty()
                 : Optional.of(type.cast(Refused.accepted(read)));
     }
@@ -221,6 +221,7 @@ public final class Document
         Object before = bound(policy).readOrRefusal(List.of(this), 1);
         return document -> document.writeDifferences(policy, before, record);
     }
+
     /**
      * Writes the differences between a record as it was read and a changed one, field by field. Keeps changes of other fields, counters and
      * elements that have arrived since.
@@ -381,6 +382,13 @@ public final class Document
     /* returns a number that changes with each change by path that outlasts a concurrent removal */
     int updates() {
         return updates;
+    }
+
+    MovedItems movedItems() {
+        if (movedItems == null) {
+            movedItems = new MovedItems();
+        }
+        return movedItems;
     }
 
     HybridTimestamp nextTimestamp(HybridTimestamp seen) {

@@ -367,7 +367,9 @@ final class FieldForm {
             return false;
         }
         if (!hidden.isRemainder()) {
-            new NeededValues(nested()).checkReplaceable(places.get(0), hidden, record);
+            boolean isItem = Place.documentsAt(places.get(0).document(), Place.pathsOf(places)).stream()
+                    .anyMatch(StoredItems::isItem);
+            new NeededValues(nested()).checkReplaceable(places.get(0), hidden, record, !isItem);
             document(places, hidden, record, edits);
             return true;
         }

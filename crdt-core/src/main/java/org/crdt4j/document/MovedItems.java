@@ -4,6 +4,7 @@ package org.crdt4j.document;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the items that one write takes from a list and puts into another one. That is no move, and loses concurrent edits of the item. */
 final class MovedItems {
@@ -16,7 +17,25 @@ final class MovedItems {
         public void run() {}
     }
 
-    private MovedItems() {}
+    /* The last addition and the last removal of single items in one document, with the paths of their lists. */
+    private record Step(Item item, List<String> list) {}
+
+    private @Nullable Step added;
+    private @Nullable Step removed;
+
+    /** Notes that a {@link RecordList} has added or removed an item, and logs if the last opposite step had it in another list. */
+    void noteSingle(ListForm list, Place place, String name, boolean isAddition) {
+        Step step = new Step(new Item(list.item().form().type(), name), place.names());
+        Step opposite = isAddition ? removed : added;
+        if (opposite != null && opposite.item.equals(step.item) && !opposite.list.equals(step.list)) {
+            list.advice().onMovedItem();
+        }
+        if (isAddition) {
+            added = step;
+        } else {
+            removed = step;
+        }
+    }
 
     /** Notes among the edits of a list which ids it gains and loses. */
     static void note(ListForm list, Set<String> before, Set<String> after, List<Runnable> edits) {

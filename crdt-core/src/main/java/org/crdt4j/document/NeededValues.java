@@ -2,7 +2,9 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.InvocationTargetException;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
@@ -14,22 +16,68 @@ import org.jspecify.annotations.Nullable;
  */
 record NeededValues(Policy<?> policy) {
 
-    /** Refuses to write a record over a hidden one that only lacks a value here, and may be whole for another version. */
-    void checkReplaceable(Place place, Refused hidden, Object record) {
-        List<Component> components = policy.components();
-        for (int index = 0; index < components.size(); index++) {
-            Component component = components.get(index);
+    /**
+     * Refuses to write a record over a hidden one that only lacks a value here, and may be whole for another version. A write that keeps all
+     * stored values is allowed.
+     *
+     * @param where names the hidden record
+     * @param mayBeRemainder false for an item, of which a removal leaves no part
+     */
+    void checkReplaceable(Object where, Refused hidden, Object record, boolean mayBeRemainder) {
+        int index = firstLacking(hidden, record);
+        if (index >= 0 && !keepsAll(hidden, record) && !(mayBeRemainder && isUnmarkedRemainder(hidden, record))) {
+            throw new IllegalStateException(
+                    where + " holds a record that is hidden because "
+                            + policy.components().get(index)
+                            + " has no value that this version can read, and the write would replace it. Give that component a"
+                            + " default, or first remove the record by its path or delete the document",
+                    hidden.reason());
+        }
+    }
+
+    /* Returns the position of the first component that lacks a needed value at any depth, or -1. */
+    private int firstLacking(Refused hidden, Object record) {
+        for (int index = 0; index < hidden.content().size(); index++) {
+            Component component = policy.components().get(index);
             Object value = component.get(record);
-            if (hidden.content().get(index) instanceof Refused inner && value != null) {
-                new NeededValues(component.nested()).checkReplaceable(place, inner, value);
-            } else if (hidden.lacking().get(index) && isNeeded(component, record)) {
-                throw new IllegalStateException(
-                        place + " holds a record that is hidden because " + component
-                                + " has no value that this version can read, and the write would replace it. Give that component a"
-                                + " default, or first remove the record by its path",
-                        hidden.reason());
+            if (hidden.content().get(index) instanceof Refused inner
+                    ? value != null && new NeededValues(component.nested()).firstLacking(inner, value) >= 0
+                    : hidden.lacking().get(index) && isNeeded(component, record)) {
+                return index;
             }
         }
+        return -1;
+    }
+
+    private boolean keepsAll(Refused hidden, Object record) {
+        for (int index = 0; index < hidden.content().size(); index++) {
+            Component component = policy.components().get(index);
+            Object old = hidden.content().get(index);
+            Object value = component.get(record);
+            boolean isKept = old instanceof Refused inner
+                    ? value != null && new NeededValues(component.nested()).keepsAll(inner, value)
+                    : Contents.areSame(old, value);
+            if (hidden.stored().get(index) && !isKept) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /* An edit by path or by a release up to 0.4.0 sets no mark, so what it leaves beside a removal has the same fields as an instance of a
+     * smaller class. It is taken for a remainder only if that class would have had to double, with a new needed component in front. */
+    private boolean isUnmarkedRemainder(Refused hidden, Object record) {
+        BitSet stored = hidden.stored();
+        int lacking = firstLacking(hidden, record);
+        if (stored.intersects(hidden.lacking())
+                || 2 * stored.cardinality() > hidden.content().size()
+                || stored.previousSetBit(lacking - 1) >= 0) {
+            return false;
+        }
+        Component component = policy.components().get(lacking);
+        return !(hidden.content().get(lacking) instanceof Refused inner)
+                || new NeededValues(component.nested())
+                        .isUnmarkedRemainder(inner, Objects.requireNonNull(component.get(record)));
     }
 
     /** Returns whether the constructor refuses an absent field of a component beside the other components of a valid record. */

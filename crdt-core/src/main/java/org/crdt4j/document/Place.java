@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.counter.ResettableCounter;
@@ -51,7 +50,7 @@ public final class Place {
         this.document = document;
         this.isNamed = isNamed;
         this.names = names;
-        if (names.isEmpty() || names.stream().anyMatch(String::isEmpty)) {
+        if (names.isEmpty() || names.contains("")) {
             throw new IllegalArgumentException("a place needs a name, and no name is empty");
         }
         if (names.size() > Document.MAX_DEPTH) {
@@ -67,8 +66,14 @@ public final class Place {
      * @throws IllegalArgumentException like {@link Document#at}
      */
     public Place at(String... below) {
-        List<String> path = Stream.concat(names.stream(), Stream.of(below)).toList();
+        List<String> path = extended(names, below);
         return isNamed ? named(document, path, names.size()) : new Place(document, path, false);
+    }
+
+    private static List<String> extended(List<String> path, String... below) {
+        String[] all = path.toArray(new String[path.size() + below.length]);
+        System.arraycopy(below, 0, all, path.size(), below.length);
+        return List.of(all);
     }
 
     /** Returns the place at a path of the application, whose names before an index are already checked. */
@@ -107,8 +112,7 @@ public final class Place {
         List<Place> places = new ArrayList<>(parents.size() * names.size());
         for (List<String> parent : parents) {
             for (String name : names) {
-                places.add(new Place(
-                        root, Stream.concat(parent.stream(), Stream.of(name)).toList(), false));
+                places.add(new Place(root, extended(parent, name), false));
             }
         }
         return places;
@@ -459,6 +463,11 @@ public final class Place {
                 names,
                 Kind.REGISTER,
                 (LastWriterWinsRegister<Object> register) -> register.assign(value, INITIAL_TIME));
+    }
+
+    /* removes the value of the register and leaves its empty field, which does not outlast a concurrent removal */
+    void clearRegister() {
+        document.reduceAt(names, Kind.REGISTER, LastWriterWinsRegister<Object>::clear);
     }
 
     /* creates the field if it is absent, and protects it against a concurrent removal */

@@ -82,6 +82,7 @@ public final class Policy<R extends Record> {
     private final Map<String, Object> defaults;
     private final Map<String, Policy<?>> nested;
     private final RecordReader reader;
+    private final Presence presence = new Presence(this);
     private final List<Component> components = new ArrayList<>();
 
     private final DeclaredChanges changes;
@@ -384,16 +385,15 @@ public final class Policy<R extends Record> {
 
     /* adds the edits that change `before`, which may be Refused, to `after` */
     void compare(Document root, Object before, Object after, List<Runnable> edits) {
+        if (before instanceof Refused hidden && !hidden.isRemainder() && hidden.lacksProperty(this)) {
+            new NeededValues(this).checkReplaceable("the document", hidden, after, true); // find has not shown it
+        }
         compareAll(root, List.of(List.of()), before, after, edits);
         if (root.isVacant() && Contents.areSame(before, after) && !hasOnlyDefaults(after)) {
             edits.clear(); // an unchanged copy does not bring a deleted document back
             return;
         }
-        edits.add(() -> {
-            if (root.isVacant()) {
-                root.updateField(Document.WRITTEN, mark -> {});
-            }
-        });
+        edits.add(() -> presence.ensureIn(root));
     }
 
     boolean hasOnlyDefaults(Object record) {
@@ -408,7 +408,7 @@ public final class Policy<R extends Record> {
         for (int index = 0; index < components.size(); index++) {
             Component component = components.get(index);
             Object old = before instanceof Refused refused ? refused.content().get(index) : component.get(before);
-            component.compare(root, paths, usesEarlyNames, old, after, edits);
+            component.compare(root, paths, usesEarlyNames, presence, old, after, edits);
         }
         if (edits.size() > earlierEdits && !(before instanceof Refused)) {
             new RemovalMarks(this).add(root, paths, before, after, edits, earlierEdits);

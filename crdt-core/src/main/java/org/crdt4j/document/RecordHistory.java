@@ -196,8 +196,6 @@ final class RecordHistory {
 
     /** Returns whether each field of a document has a name that a version of the record writes. */
     boolean explains(Document document) {
-        return document.keys().stream()
-                .allMatch(field ->
-                        allNames.contains(field.name()) || Copies.isNote(field) || field.equals(Document.WRITTEN));
+        return document.keys().stream().allMatch(field -> allNames.contains(field.name()) || Copies.isNote(field));
     }
 }

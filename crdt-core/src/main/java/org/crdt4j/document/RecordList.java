@@ -67,6 +67,7 @@ public final class RecordList<I> {
         }
         write(name, null, item);
         stored.reorder(order -> order.putLast(name));
+        place.document().movedItems().noteSingle(list, place, name, true);
     }
 
     /**
@@ -132,6 +133,7 @@ public final class RecordList<I> {
         if (exists) {
             stored.discard(name);
             stored.reorder(order -> order.remove(name));
+            place.document().movedItems().noteSingle(list, place, name, false);
         }
         return exists;
     }

@@ -119,14 +119,16 @@ final class RecordReader {
             @Nullable Object[] values, @Nullable String message, @Nullable Throwable cause, List<Document> documents) {
         List<@Nullable Object> content = Arrays.asList(values);
         BitSet lacking = new BitSet();
+        BitSet stored = new BitSet();
         for (int index = 0; index < values.length; index++) {
             lacking.set(index, policy.components().get(index).lacksValue(documents));
+            stored.set(index, policy.components().get(index).hasContentIn(documents));
         }
         if (!documents.stream().allMatch(Document::isVacant)) {
             new Advice(policy.type(), policy.type().getName()).onRefusal();
         }
         boolean isRemainder = new RemovalMarks(policy).areInRefused(documents, content);
         String reason = isRemainder ? RefusalMessage.ofRemainder(policy) : message;
-        return new Refused(content, lacking, new IllegalStateException(reason, cause), isRemainder);
+        return new Refused(content, lacking, stored, new IllegalStateException(reason, cause), isRemainder);
     }
 }

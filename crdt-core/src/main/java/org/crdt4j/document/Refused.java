@@ -11,13 +11,35 @@ import org.jspecify.annotations.Nullable;
  *
  * @param content the values of the components
  * @param lacking the positions of the registers that have neither a default nor a value that this version can read
+ * @param stored the positions of the components that have a field with content
  * @param reason the exception for a caller that wants the record
  * @param isRemainder whether it is known to be what a removal has left beside a concurrent edit, see {@link RemovalMarks}
  */
-record Refused(List<@Nullable Object> content, BitSet lacking, IllegalStateException reason, boolean isRemainder) {
+record Refused(
+        List<@Nullable Object> content,
+        BitSet lacking,
+        BitSet stored,
+        IllegalStateException reason,
+        boolean isRemainder) {
 
     static boolean isRemainder(@Nullable Object value) {
         return value instanceof Refused refused && refused.isRemainder;
+    }
+
+    /** Returns whether this is a data class without the field of a property that cannot be null, at any depth. */
+    boolean lacksProperty(Policy<?> policy) {
+        for (int index = 0; index < content.size(); index++) {
+            Component component = policy.components().get(index);
+            if (content.get(index) instanceof Refused inner
+                    ? inner.lacksProperty(component.nested())
+                    : lacking.get(index)
+                            && !stored.get(index)
+                            && content.get(index) == null
+                            && component.excludesNull()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the content of a refused value, and any other value as it is. */

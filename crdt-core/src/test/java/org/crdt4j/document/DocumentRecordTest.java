@@ -306,7 +306,7 @@ class DocumentRecordTest {
         exchange();
         assertEquals(Set.of("z"), madrid.read(Titles.class).title);
         madrid.write(new Titles(Set.of()));
-        assertEquals(Set.of(), madrid.at("title").kinds());
+        assertEquals(Set.of(), madrid.at("title").values());
     }
 
     record Plain(

@@ -69,6 +69,45 @@ final class HiddenPartsTest extends TwoWriters {
     }
 
     @Test
+    void remainderOfAnEditByPath_isHidden_andANewRecordTakesItsPlace() {
+        bothHave(Hotel.of("Inn", new Stay("Ann", 1, 9)));
+        ann.write(Hotel.without("Inn"));
+        bob.update(it -> List.of(ROOM, SUITE, WAITING)
+                .forEach(path ->
+                        it.at(path.names().toArray(String[]::new)).at("to").assign(5)));
+        assertAgreeOn(Hotel.without("Inn"));
+
+        ann.write(Hotel.of("Inn", new Stay("Ann", 0, 0)));
+        assertAgreeOn(Hotel.of("Inn", new Stay("Ann", 0, 0)));
+    }
+
+    @Test
+    void instanceThatLacksANewComponent_isCompletedByAWriteThatKeepsItsValues() {
+        EarlierStay stay = new EarlierStay(1, 9);
+        ann.write(new EarlierHotel(Map.of("1", stay), Optional.of(stay)));
+        ann.write(Hotel.of("Inn", new Stay("Ann", 1, 9)));
+
+        assertAgreeOn(Hotel.of("Inn", new Stay("Ann", 1, 9)));
+    }
+
+    @Test
+    void instanceThatLacksMostComponents_isKeptIfTheyFollowItsOwn() {
+        record Name(String name) {}
+        record Names(Optional<Name> owner) {}
+        record Person(String name, String mail, String phone) {
+            Person {
+                Objects.requireNonNull(mail);
+            }
+        }
+        record People(Optional<Person> owner) {}
+        ann.write(new Names(Optional.of(new Name("Ann"))));
+
+        assertThrows(
+                IllegalStateException.class,
+                () -> ann.write(new People(Optional.of(new Person("Bob", "b@example.org", "112")))));
+    }
+
+    @Test
     void editOfAnOlderCopy_leavesARemainderToo() {
         Hotel copy = Hotel.of("Inn", new Stay("Ann", 1, 9));
         ann.write(copy);
@@ -210,15 +249,16 @@ final class HiddenPartsTest extends TwoWriters {
         ann.write(new EarlierHotel(Map.of("1", stay), Optional.of(stay)));
         dublin.document("stay").write(stay);
         VersionVector written = dublin.version();
+        Stay later = new Stay("Bob", 3, 4);
 
         assertThrows(IllegalStateException.class, () -> dublin.document("stay").find(Stay.class));
         assertEquals(Set.of(ROOM, SUITE), ann.hiddenParts(Hotel.class).keySet());
         assertThrows(
                 IllegalStateException.class,
-                () -> ann.write(new Hotel("Inn", Map.of("1", OTHER), Optional.empty(), List.of())));
+                () -> ann.write(new Hotel("Inn", Map.of("1", later), Optional.empty(), List.of())));
         assertThrows(
                 IllegalStateException.class,
-                () -> ann.write(new Hotel("Inn", Map.of(), Optional.of(OTHER), List.of())));
+                () -> ann.write(new Hotel("Inn", Map.of(), Optional.of(later), List.of())));
         assertEquals(written, dublin.version());
     }
 }

@@ -19,6 +19,36 @@ final class MovedItemsTest extends TwoWriters {
         }
     }
 
+    record Crate(int id) {}
+
+    record Box(int id) {}
+
+    private static <I> RecordList<I> list(Document document, String name, Class<I> type) {
+        return document.at(name).records(type, "id");
+    }
+
+    @Test
+    void moveOfASingleItem_isLoggedInEitherOrder() {
+        assertEquals(
+                List.of(),
+                LoggedAdvice.during(() -> ann.update(it -> {
+                    list(it, "dock", Crate.class).add(new Crate(1));
+                    list(it, "dock", Crate.class).remove(1);
+                    list(it, "dock", Crate.class).add(new Crate(1));
+                    list(it, "hall", Box.class).add(new Box(1));
+                })));
+
+        List<String> log = LoggedAdvice.during(() -> ann.update(it -> {
+            list(it, "dock", Crate.class).remove(1);
+            list(it, "ship", Crate.class).add(new Crate(1));
+            list(it, "van", Box.class).add(new Box(1));
+            list(it, "hall", Box.class).remove(1);
+        }));
+
+        assertEquals(2, log.size(), log::toString);
+        assertTrue(log.stream().allMatch(line -> line.contains("has got an item from another list")), log::toString);
+    }
+
     @Test
     void onlyAMoveToAnotherList_isLogged_andOnlyOnce() {
         Player eve = new Player(1, "Eve");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,16 +63,51 @@ final class WrittenDefaultsTest extends TwoWriters {
     }
 
     @Test
-    void recordOfNullsAndEmptyParts_isFound_andHasNoFieldInJson() {
+    void recordOfNullsAndEmptyParts_isFound() {
         Blank blank = new Blank(null, Optional.empty(), Set.of(), 0);
         bothHave(blank);
         assertEquals(Optional.of(blank), bob.find(Blank.class));
-        assertEquals(Map.of(), bob.toMap());
+        assertEquals(Collections.singletonMap("note", null), bob.toMap());
 
         ann.delete();
         ann.write(new Blank("call", Optional.empty(), Set.of(), 0));
         ann.write(blank);
         assertEquals(Optional.of(blank), ann.find(Blank.class));
+    }
+
+    record Contact(
+            Optional<Sound> ring,
+            @Nullable String phone,
+            @Nullable String mail) {}
+
+    @Test
+    void writesThatEachClearAllFields_leaveTheRecord() {
+        Contact blank = new Contact(Optional.empty(), null, null);
+        bothHave(new Contact(Optional.of(new Sound(1)), "112", "a@example.org"));
+        ann.write(blank);
+        bob.write(blank);
+        exchange();
+
+        assertEquals(Optional.of(blank), ann.find(Contact.class));
+    }
+
+    @Test
+    void nullBesideADeletion_leavesNoRecord() {
+        bothHave(new Contact(Optional.empty(), "112", null));
+        ann.delete();
+        bob.write(new Contact(Optional.empty(), null, null));
+        exchange();
+
+        assertFalse(bob.exists());
+    }
+
+    @Test
+    void recordOfAbsentRecords_isFound_andHasNoFieldInJson() {
+        record Silent(Optional<Sound> ring) {}
+        bothHave(new Silent(Optional.empty()));
+
+        assertEquals(Optional.of(new Silent(Optional.empty())), bob.find(Silent.class));
+        assertEquals(Map.of(), bob.toMap());
     }
 
     @Test

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
-import java.util.Arrays;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,7 +79,8 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
         return Verdict.refuse("clients cannot change '" + component + "' of '" + name + "'");
     }
 
-    private static boolean isChanged(Upload upload, String name, ProtectedItems items, Predicate<List<String>> deletes) {
+    private static boolean isChanged(
+            Upload upload, String name, ProtectedItems items, Predicate<List<String>> deletes) {
         return upload.before()
                 .document(name)
                 .read((Document before) -> upload.after()

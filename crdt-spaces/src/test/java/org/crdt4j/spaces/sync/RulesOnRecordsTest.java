@@ -49,7 +49,11 @@ final class RulesOnRecordsTest {
 
     record Extra(String note, Fee fee, int rank) {}
 
-    record Offer(String title, Fee fee, @MergeById("id") List<Visit> visits, @MergeByKey Map<String, Extra> extras) {
+    record Offer(
+            String title,
+            Fee fee,
+            @MergeById("id") List<Visit> visits,
+            @MergeByKey Map<String, Extra> extras) {
         static Offer of(String text, Fee fee, int rank) {
             Visit visit = new Visit(1, text, fee, rank);
             return new Offer(text, fee, List.of(visit), Map.of("a", new Extra(text, fee, rank)));
@@ -63,7 +67,8 @@ final class RulesOnRecordsTest {
             endpoint -> endpoint.rule(UploadRule.documents("roster", Roster.class))
                     .rule(UploadRule.readOnly("roster", Roster.class, "owner", "approved"))
                     .rule(UploadRule.readOnly("draft", Draft.class, "approved"))
-                    .rule(UploadRule.readOnly("offer", Offer.class, "fee", "visits.fee", "visits.rank", "extras.fee", "extras.rank")));
+                    .rule(UploadRule.readOnly(
+                            "offer", Offer.class, "fee", "visits.fee", "visits.rank", "extras.fee", "extras.rank")));
     private final Device ann = devices.device("ann", server);
     private final Space office = server.space("s");
 
@@ -121,7 +126,8 @@ final class RulesOnRecordsTest {
     @Test
     void defaultsOfProtectedRecordsAndItems_areAcceptedBesideTheValuesOfTheServer() {
         assertEquals(List.of(), refusalsOfAnOfflineCreation(new Fee(0, 19)));
-        assertEquals(Offer.of("Roof", new Fee(500, 7), 3), office.document("offer").read(Offer.class));
+        assertEquals(
+                Offer.of("Roof", new Fee(500, 7), 3), office.document("offer").read(Offer.class));
     }
 
     @Test
