@@ -248,14 +248,26 @@ class DocumentsTest {
     }
 
     @Test
-    fun anInstanceThatLacksANewParameterIsNeitherAbsentNorOverwritten() {
-        madrid.doc.write(Tick(1))
-        assertThrows<IllegalStateException> { madrid.doc.find<Address>() }
+    fun anInstanceThatLacksANewParameterIsNotOverwritten() {
+        madrid.doc.write(mapOf("id" to 1))
+        assertNull(madrid.doc.find<Ticket>())
+        assertThrows<IllegalStateException> { madrid.doc.write(Ticket(2, "open")) }
+
+        madrid.doc.write(Ticket(1, "open"))
+        assertEquals("open", madrid.doc.find<Ticket>()?.state)
+    }
+
+    @Test
+    fun whatARemovalLeavesBesideAnEditByPathIsAbsent() {
+        madrid.doc.update { it.at("floor").assign(2) }
+        assertNull(madrid.doc.find<Address>())
+        madrid.doc.write(Address("Bray"))
+        assertEquals(Address("Bray"), madrid.doc.find<Address>())
 
         dublin.doc.update { it.at("home", "floor").assign(2) }
         assertEquals(Shelf(), dublin.doc.read<Shelf>())
-        assertThrows<IllegalStateException> { dublin.doc.update<Shelf> { it.copy(home = Address("Bray")) } }
-        assertEquals(mapOf("home" to mapOf("floor" to 2)), dublin.doc.toMap())
+        dublin.doc.update<Shelf> { it.copy(home = Address("Bray")) }
+        assertEquals(Address("Bray"), dublin.doc.read<Shelf>().home)
     }
 
     @Test
