@@ -282,8 +282,8 @@ final class Component {
     /** Returns whether an empty field of this component is read like an absent one, by every version of its record. */
     boolean mayHaveEmptyField() {
         return history.names().size() == 1
-                && field.compound() == null
-                && (kind == Kind.REGISTER || (whereAbsent == null && !isRecord && !optional));
+                && !(field.compound() instanceof FormerRegister)
+                && (kind == Kind.REGISTER || (whereAbsent == null && !optional));
     }
 
     /** Returns whether a write of the record can remove the field. */

@@ -23,12 +23,10 @@ record Presence(Policy<?> policy) {
         if (!root.isVacant()) {
             return;
         }
-        Field field = policy.components().stream()
+        policy.components().stream()
                 .filter(Component::mayHaveEmptyField)
-                .map(Presence::fieldOf)
                 .findFirst()
-                .orElse(MARK);
-        root.updateField(field, empty -> {});
+                .ifPresentOrElse(component -> touch(component, root), () -> root.updateField(MARK, empty -> {}));
     }
 
     /** Returns whether the register of a component has to stay when the write of a record clears it. */
@@ -55,7 +53,13 @@ record Presence(Policy<?> policy) {
         return component.field().isIn(List.of(root), component.storedNames());
     }
 
-    private static Field fieldOf(Component component) {
-        return new Field(component.storedName(), component.field().kind());
+    private static void touch(Component component, Document root) {
+        Place place =
+                Place.all(root, List.of(List.of()), component.storedNames()).get(0);
+        if (component.field().compound() instanceof ListForm) {
+            new StoredItems(place).touch();
+        } else {
+            place.touch(component.field().kind());
+        }
     }
 }

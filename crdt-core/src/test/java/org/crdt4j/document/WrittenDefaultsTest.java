@@ -102,6 +102,17 @@ final class WrittenDefaultsTest extends TwoWriters {
     }
 
     @Test
+    void recordOfAnEmptyListOrRecord_showsThatPartInJson() {
+        record Sounds(@MergeById("volume") List<Sound> all) {}
+        record Card(Contact owner) {}
+        dublin.document("sounds").write(new Sounds(List.of()));
+        dublin.document("card").write(new Card(new Contact(Optional.empty(), null, null)));
+
+        assertEquals(Map.of("all", List.of()), dublin.document("sounds").toMap());
+        assertEquals(Map.of("owner", Map.of()), dublin.document("card").toMap());
+    }
+
+    @Test
     void recordOfAbsentRecords_isFound_andHasNoFieldInJson() {
         record Silent(Optional<Sound> ring) {}
         bothHave(new Silent(Optional.empty()));
