@@ -183,9 +183,7 @@ final class Component {
         if (history.isContested()) {
             advice.onContestedName(storedName());
         }
-        Optional<Object> found = isRecord && !mayBeHidden
-                ? field.readRequired(documents, history.names(), depth)
-                : field.read(documents, history.names(), depth);
+        Optional<Object> found = field.read(documents, history.names(), depth);
         if (found.isPresent()) {
             Object value = found.get();
             if (kind == Kind.REGISTER && field.isNull(value)) {
@@ -275,7 +273,7 @@ final class Component {
     }
 
     /** Returns whether this is a register whose field no write of the record removes. */
-    boolean isNeverCleared() {
+    private boolean isNeverCleared() {
         return isPlainRegister() && (orElse != null || part.excludesNull());
     }
 
@@ -390,7 +388,9 @@ final class Component {
         }
         if (whereAbsent != null) {
             if (isUnchanged && Contents.areSame(after, whereAbsent)) {
+                int first = edits.size();
                 field.initialize(place, whereAbsent, edits);
+                DefaultEdit.markAll(edits, first);
             }
             return isUnchanged;
         }
@@ -411,10 +411,12 @@ final class Component {
         boolean isDefault = content != null && Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse);
         boolean hasOtherKind =
                 places.stream().flatMap(place -> place.kinds().stream()).anyMatch(any -> any != kind);
-        if ((isDefault && !hasOtherKind) || hasOtherKotlinDefault(record, 0)) {
+        boolean mayBeComputed = hasOtherKotlinDefault(record, 0); // the next read could then give another value
+        if ((isDefault && !hasOtherKind) || mayBeComputed) {
             Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
             places.get(0).document().admit(stored);
-            edits.add(() -> Copies.assignInitial(places.get(0), history.earlyName(), stored));
+            Runnable edit = () -> Copies.assignInitial(places.get(0), history.earlyName(), stored);
+            edits.add(mayBeComputed ? edit : new DefaultEdit(edit));
         }
     }
 

@@ -141,7 +141,7 @@ public final class Document
                 : Optional.of(type.cast(Refused.accepted(read)));
     }
 
-    /** Returns the nested records and the items that reading leaves out, each with its reason. A cause is what a constructor has thrown. */
+    /** Returns the nested records and the items that reading leaves out, each with its reason, whose cause a constructor has thrown. */
     @InternalApi
     public Map<Path, IllegalStateException> hiddenParts(Policy<?> policy) {
         Map<Path, IllegalStateException> reasons = new LinkedHashMap<>();
@@ -379,9 +379,15 @@ public final class Document
         return (T) live;
     }
 
-    /* returns a number that changes with each change by path that outlasts a concurrent removal */
-    int updates() {
-        return updates;
+    /* adds an edit that runs only if those from an index on make a change that outlasts a concurrent removal */
+    void addAfterUpdates(List<Runnable> edits, int first, Runnable edit) {
+        int[] earlierUpdates = new int[1];
+        edits.add(first, () -> earlierUpdates[0] = updates);
+        edits.add(() -> {
+            if (updates != earlierUpdates[0]) {
+                edit.run();
+            }
+        });
     }
 
     MovedItems movedItems() {

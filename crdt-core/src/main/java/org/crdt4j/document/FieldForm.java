@@ -126,14 +126,6 @@ final class FieldForm {
                 : valueOfAll(liveIn(documents, names, kind), names.get(0), depth);
     }
 
-    /** Like {@link #read(List, List, int)}, for a nested record that cannot be absent. It is read even if a removal has left only a part. */
-    Optional<Object> readRequired(List<Document> documents, List<String> names, int depth) {
-        List<Document> stored = documentsIn(documents, names);
-        return stored.isEmpty()
-                ? read(documents, names, depth)
-                : Optional.of(nested().readOrRefusal(stored, depth + 1));
-    }
-
     private static List<Object> liveIn(List<Document> documents, List<String> names, Kind kind) {
         List<Object> fields = storedIn(documents, names, kind);
         if (kind != Kind.REGISTER || documents.size() * names.size() == 1) {
@@ -194,7 +186,9 @@ final class FieldForm {
         }
         List<Document> documents = fields.stream().map(Document.class::cast).toList();
         return Optional.of(
-                entries != null ? entries.read(documents, name, depth + 1) : nested().readPart(documents, depth + 1));
+                entries != null
+                        ? entries.read(documents, name, depth + 1)
+                        : nested().readOrRefusal(documents, depth + 1));
     }
 
     /** Returns the value of a live field that is not a document. */
@@ -367,9 +361,7 @@ final class FieldForm {
             return false;
         }
         if (!hidden.isRemainder()) {
-            boolean isItem = Place.documentsAt(places.get(0).document(), Place.pathsOf(places)).stream()
-                    .anyMatch(StoredItems::isItem);
-            new NeededValues(nested()).checkReplaceable(places.get(0), hidden, record, !isItem);
+            new NeededValues(nested()).checkReplaceable(places.get(0), hidden, record);
             document(places, hidden, record, edits);
             return true;
         }

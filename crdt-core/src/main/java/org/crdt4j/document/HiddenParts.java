@@ -41,7 +41,7 @@ final class HiddenParts {
             }
         } else if (form.compound() instanceof ListForm list) {
             documents.forEach(items -> inList(list, items, path));
-        } else if (mayBeHidden && form.nested().readPart(documents, path.size() + 1) instanceof Refused refused) {
+        } else if (mayBeHidden && form.nested().readOrRefusal(documents, path.size() + 1) instanceof Refused refused) {
             found.put(new Path(path, Kind.DOCUMENT), refused);
         } else {
             inRecord(form.nested().components(), documents, path);

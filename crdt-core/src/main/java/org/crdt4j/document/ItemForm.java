@@ -76,7 +76,7 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
         if (!StoredItems.isItem(fields)) {
             return Optional.empty();
         }
-        Object item = record.nested().readPart(List.of(fields), depth + 1);
+        Object item = record.nested().readOrRefusal(List.of(fields), depth + 1);
         if (!(item instanceof Refused) && (id.get(item) == null || !nameOf(item).equals(name))) {
             throw new IncompatibleTypeException("the item " + name + " of a list has " + id.get(item) + " as " + id
                     + ": the id of a list cannot change, and a new name of it has to be declared in a ClassHistory");

@@ -2,9 +2,7 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.InvocationTargetException;
-import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +19,10 @@ record NeededValues(Policy<?> policy) {
      * stored values is allowed.
      *
      * @param where names the hidden record
-     * @param mayBeRemainder false for an item, of which a removal leaves no part
      */
-    void checkReplaceable(Object where, Refused hidden, Object record, boolean mayBeRemainder) {
+    void checkReplaceable(Object where, Refused hidden, Object record) {
         int index = firstLacking(hidden, record);
-        if (index >= 0 && !keepsAll(hidden, record) && !(mayBeRemainder && isUnmarkedRemainder(hidden, record))) {
+        if (index >= 0 && !keepsAll(hidden, record)) {
             throw new IllegalStateException(
                     where + " holds a record that is hidden because "
                             + policy.components().get(index)
@@ -62,22 +59,6 @@ record NeededValues(Policy<?> policy) {
             }
         }
         return true;
-    }
-
-    /* An edit by path or by a release up to 0.4.0 sets no mark, so what it leaves beside a removal has the same fields as an instance of a
-     * smaller class. It is taken for a remainder only if that class would have had to double, with a new needed component in front. */
-    private boolean isUnmarkedRemainder(Refused hidden, Object record) {
-        BitSet stored = hidden.stored();
-        int lacking = firstLacking(hidden, record);
-        if (stored.intersects(hidden.lacking())
-                || 2 * stored.cardinality() > hidden.content().size()
-                || stored.previousSetBit(lacking - 1) >= 0) {
-            return false;
-        }
-        Component component = policy.components().get(lacking);
-        return !(hidden.content().get(lacking) instanceof Refused inner)
-                || new NeededValues(component.nested())
-                        .isUnmarkedRemainder(inner, Objects.requireNonNull(component.get(record)));
     }
 
     /** Returns whether the constructor refuses an absent field of a component beside the other components of a valid record. */

@@ -373,11 +373,6 @@ public final class Policy<R extends Record> {
         return reader.read(documents, depth);
     }
 
-    /** Like {@link #readOrRefusal}, for a record that may be absent. What a removal has left of it is refused too. */
-    Object readPart(List<Document> documents, int depth) {
-        return reader.readPart(documents, depth);
-    }
-
     /** Returns whether a record that was read has had a mutable part at any depth. */
     boolean hasMutableRecords() {
         return reader.isMutable();
@@ -386,7 +381,7 @@ public final class Policy<R extends Record> {
     /* adds the edits that change `before`, which may be Refused, to `after` */
     void compare(Document root, Object before, Object after, List<Runnable> edits) {
         if (before instanceof Refused hidden && !hidden.isRemainder() && hidden.lacksProperty(this)) {
-            new NeededValues(this).checkReplaceable("the document", hidden, after, true); // find has not shown it
+            new NeededValues(this).checkReplaceable("the document", hidden, after); // find has not shown it
         }
         compareAll(root, List.of(List.of()), before, after, edits);
         if (root.isVacant() && Contents.areSame(before, after) && !hasOnlyDefaults(after)) {
@@ -410,14 +405,19 @@ public final class Policy<R extends Record> {
             Object old = before instanceof Refused refused ? refused.content().get(index) : component.get(before);
             component.compare(root, paths, usesEarlyNames, presence, old, after, edits);
         }
-        if (edits.size() > earlierEdits && !(before instanceof Refused)) {
-            new RemovalMarks(this).add(root, paths, before, after, edits, earlierEdits);
-        }
+        boolean hasOnlyDefaults = DefaultEdit.areAll(edits, earlierEdits);
         if ((edits.size() > earlierEdits || paths.get(0).isEmpty())
                 && documents.stream().allMatch(Document::isVacant)) {
             history.standIns()
                     .forEach((name, value) ->
                             writeStandIn(Place.all(root, paths, List.of(name)).get(0), value, edits));
+        }
+        if (hasOnlyDefaults) {
+            DefaultEdit.markAll(edits, earlierEdits);
+        }
+        DefaultEdit.tieToUpdates(root, paths, edits, earlierEdits);
+        if (!hasOnlyDefaults && !(before instanceof Refused)) {
+            new RemovalMarks(this).add(root, paths, before, after, edits, earlierEdits);
         }
     }
 

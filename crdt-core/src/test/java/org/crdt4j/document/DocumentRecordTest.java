@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -135,12 +136,12 @@ class DocumentRecordTest {
     }
 
     @Test
-    void newFieldWithItsDefault_isStoredOnce() {
+    void newFieldWithItsDefault_takesNoBytes() {
         dublin.write(ANN);
+        byte[] before = CODEC.encode(Document.type(), dublin.state());
         NewProfile upgraded = dublin.read(NewProfile.class);
-        assertFalse(dublin.write(upgraded).isBottom());
         assertTrue(dublin.write(upgraded).isBottom());
-        assertEquals(upgraded, dublin.read(NewProfile.class));
+        assertArrayEquals(before, CODEC.encode(Document.type(), dublin.state()));
     }
 
     @Test

@@ -69,7 +69,7 @@ final class HiddenPartsTest extends TwoWriters {
     }
 
     @Test
-    void remainderOfAnEditByPath_isHidden_andANewRecordTakesItsPlace() {
+    void remainderOfAnEditByPath_isHidden_andKeptUntilItIsRemovedByPath() {
         bothHave(Hotel.of("Inn", new Stay("Ann", 1, 9)));
         ann.write(Hotel.without("Inn"));
         bob.update(it -> List.of(ROOM, SUITE, WAITING)
@@ -77,8 +77,45 @@ final class HiddenPartsTest extends TwoWriters {
                         it.at(path.names().toArray(String[]::new)).at("to").assign(5)));
         assertAgreeOn(Hotel.without("Inn"));
 
-        ann.write(Hotel.of("Inn", new Stay("Ann", 0, 0)));
-        assertAgreeOn(Hotel.of("Inn", new Stay("Ann", 0, 0)));
+        Hotel later = Hotel.of("Inn", new Stay("Ann", 0, 0));
+        assertThrows(IllegalStateException.class, () -> ann.write(later));
+        ann.update(it -> {
+            it.at("rooms", "1").remove();
+            it.at("suite").remove();
+        });
+        ann.write(later);
+        assertAgreeOn(later);
+    }
+
+    @Test
+    void instanceThatLacksMostComponents_isKeptIfTheyPrecedeItsOwn() {
+        record End(int to) {}
+        record Ends(Optional<End> suite) {}
+        ann.write(new Ends(Optional.of(new End(5))));
+
+        assertThrows(IllegalStateException.class, () -> ann.write(Hotel.of("Inn", new Stay("Ann", 1, 9))));
+        assertEquals(new Ends(Optional.of(new End(5))), ann.read(Ends.class));
+    }
+
+    @Test
+    void remainderOfSeveralEdits_isHidden_andANewRecordTakesItsPlace() {
+        record Address(String street, String city, String country) {
+            Address {
+                Objects.requireNonNull(street);
+                Objects.requireNonNull(city);
+                Objects.requireNonNull(country);
+            }
+        }
+        record Person(Optional<Address> home) {}
+        bothHave(new Person(Optional.of(new Address("Quay", "Cork", "IE"))));
+        ann.write(new Person(Optional.empty()));
+        bob.write(new Person(Optional.of(new Address("Mall", "Cork", "IE"))));
+        bob.write(new Person(Optional.of(new Address("Mall", "Bray", "IE"))));
+        assertAgreeOn(new Person(Optional.empty()));
+
+        Person moved = new Person(Optional.of(new Address("Sol", "Vigo", "ES")));
+        ann.write(moved);
+        assertAgreeOn(moved);
     }
 
     @Test
@@ -163,15 +200,43 @@ final class HiddenPartsTest extends TwoWriters {
     }
 
     @Test
-    void remainderThatItsConstructorAccepts_isHiddenToo() {
-        Menu empty = new Menu(Map.of(), Optional.empty());
+    void remainderThatItsConstructorAccepts_isShown_andAVersionWithFewerComponentsReplacesIt() {
         bothHave(Menu.of(new Dish("Soup", 5)));
-        ann.write(empty);
+        ann.write(new Menu(Map.of(), Optional.empty()));
         bob.write(Menu.of(new Dish("Stew", 5)));
-        assertAgreeOn(empty);
+        assertAgreeOn(Menu.of(new Dish("Stew", 0)));
 
-        bob.write(Menu.of(new Dish(null, 0)));
-        assertAgreeOn(Menu.of(new Dish(null, 0)));
+        ann.write(EarlierMenu.of("Pie"));
+        assertAgreeOn(Menu.of(new Dish("Pie", 0)));
+    }
+
+    record EarlierDish(String name) {}
+
+    record EarlierMenu(@MergeByKey Map<String, EarlierDish> dishes, Optional<EarlierDish> special) {
+        static EarlierMenu of(String name) {
+            return new EarlierMenu(Map.of("a", new EarlierDish(name)), Optional.of(new EarlierDish(name)));
+        }
+    }
+
+    /* Releases up to 0.4.0 write the same fields for a price of zero. */
+    @Test
+    void recordThatIsAddedAgainWithoutAField_isShownBesideAnEdit() {
+        bothHave(Menu.of(new Dish("Soup", 5)));
+        ann.write(new EarlierMenu(Map.of(), Optional.empty()));
+        ann.write(EarlierMenu.of("Stew"));
+        bob.write(Menu.of(new Dish("Stew", 5)));
+
+        assertAgreeOn(Menu.of(new Dish("Stew", 0)));
+    }
+
+    @Test
+    void jsonThatLeavesOutAFieldBesideAnEdit_hidesNothing() {
+        bothHave(Menu.of(new Dish("Soup", 5)));
+        Map<String, String> soup = Map.of("name", "Soup");
+        ann.write(Map.of("dishes", Map.of("a", soup), "special", soup));
+        bob.write(Menu.of(new Dish("Stew", 5)));
+
+        assertAgreeOn(Menu.of(new Dish("Stew", 0)));
     }
 
     @Test

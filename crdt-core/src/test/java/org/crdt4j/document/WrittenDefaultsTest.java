@@ -147,6 +147,43 @@ final class WrittenDefaultsTest extends TwoWriters {
         assertAgreeOn(reworded);
     }
 
+    record Job(String title, @Nullable String note) {}
+
+    record LaterJob(
+            String title,
+            @Nullable String note,
+            @OrElse("3") int priority,
+            Sound sound) {}
+
+    @Test
+    void writeThatChangesNothing_storesNoNewDefault_andLeavesNothingBesideADeletion() {
+        bothHave(new Job("Roof", null));
+        bob.update(LaterJob.class, it -> it);
+        bob.write(bob.read(LaterJob.class));
+        ann.delete();
+        exchange();
+
+        assertFalse(ann.exists());
+    }
+
+    @Test
+    void writeThatOnlyClearsAField_storesNoNewDefault_andLeavesNothingBesideADeletion() {
+        bothHave(new Job("Roof", "soon"));
+        bob.write(new LaterJob("Roof", null, 3, new Sound(0)));
+        ann.delete();
+        exchange();
+
+        assertFalse(ann.exists());
+    }
+
+    @Test
+    void edit_storesTheNewDefaultsOfItsRecord() {
+        ann.write(new Job("Roof", null));
+        ann.write(new LaterJob("Wall", null, 3, new Sound(0)));
+
+        assertEquals(Map.of("title", "Wall", "priority", 3, "sound", Map.of("volume", 0)), ann.toMap());
+    }
+
     @Test
     void unchangedCopy_doesNotBringADeletedDocumentBack() {
         Options copy = new Options("blue", false, new Sound(0), Map.of());
