@@ -65,6 +65,12 @@ public abstract sealed class Handle<V, C>
         return object.onChange(value -> first.accept((V) value), listener);
     }
 
+    /** Calls a listener when the replica or the spaces of this object are closed, see {@link CloseListeners#add}. */
+    @InternalApi
+    public final Subscription onClose(Runnable listener) {
+        return object.onClose(listener);
+    }
+
     /** Returns the current value, which is immutable. */
     @InternalApi
     @SuppressWarnings("unchecked") // each subclass determines the type of its value

@@ -45,6 +45,7 @@ final class LiveObjects implements ObjectAccess {
     private final ObjectLookup lookup;
     private final RightsRequests rights;
     private final Upkeep upkeep;
+    final CloseListeners closeListeners = new CloseListeners();
     private @Nullable Draft transaction;
 
     LiveObjects(
@@ -64,6 +65,11 @@ final class LiveObjects implements ObjectAccess {
         this.lookup = lookup;
         this.rights = rights;
         this.upkeep = upkeep;
+    }
+
+    @Override
+    public Subscription onClose(Runnable listener) {
+        return closeListeners.add(listener);
     }
 
     @Override

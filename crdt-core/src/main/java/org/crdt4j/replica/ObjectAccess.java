@@ -51,6 +51,11 @@ interface ObjectAccess {
     /** Throws in a transaction, for changes that must be an event of their own. */
     void checkSingle();
 
+    /** Calls a listener when the objects are closed; never, if they cannot be. */
+    default Subscription onClose(Runnable listener) {
+        return () -> {};
+    }
+
     /** Waits for rights of a bounded counter; not possible in a transaction. */
     default boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
         throw new IllegalStateException(

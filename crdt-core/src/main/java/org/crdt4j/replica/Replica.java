@@ -938,7 +938,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         replicaLock.close(() -> {
             expiry.beforeClose();
             waiters.wakeAll();
+            objects.closeListeners.close();
         });
+    }
+
+    /** Calls a listener when this replica is closed, see {@link CloseListeners#add}. */
+    @InternalApi
+    public Subscription onClose(Runnable listener) {
+        return objects.onClose(listener);
     }
 
     Uploads uploads() {

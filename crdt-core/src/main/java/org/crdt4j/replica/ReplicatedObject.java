@@ -77,6 +77,10 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         access.checkSingle();
     }
 
+    Subscription onClose(Runnable listener) {
+        return access.onClose(listener);
+    }
+
     boolean requestRights(long amount, Duration timeout) throws InterruptedException {
         return access.requestRights(name, amount, timeout);
     }

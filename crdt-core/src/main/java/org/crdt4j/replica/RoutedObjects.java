@@ -86,6 +86,12 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         return Optional.empty();
     }
 
+    /** Calls a listener when these objects are closed, see {@link CloseListeners#add}. By default it is never called. */
+    @InternalApi
+    public Subscription onClose(Runnable listener) {
+        return () -> {};
+    }
+
     /** Called before each change, so that a view can refuse it. */
     protected void checkChangeable() {}
 
@@ -442,5 +448,10 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
         @Override
         public void checkSingle() {}
+
+        @Override
+        public Subscription onClose(Runnable listener) {
+            return RoutedObjects.this.onClose(listener);
+        }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.CloseListeners;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicaLog;
@@ -60,6 +62,8 @@ final class Engine {
     final RightsFetcher rights;
     final StrandedRights strandedRights;
     final Threads threads;
+    final EditQueues edits;
+    final CloseListeners closeListeners = new CloseListeners();
 
     /** Null unless these spaces are a client. */
     final @Nullable Client client;
@@ -83,6 +87,7 @@ final class Engine {
         this.settings = settings;
         this.store = store;
         this.threads = threads;
+        edits = new EditQueues(threads.callbacks);
         leases = new Leases(store, settings.lease());
         diagnostics = new Diagnostics();
         spaces = new LoadedSpaces(settings, store, leases, threads, diagnostics, new Wires());
@@ -305,6 +310,8 @@ final class Engine {
     /** Waits until all changes are stored, and gives the identity back. */
     void close() {
         Caller.checkOutside("closing");
+        edits.close(settings.patience());
+        closeListeners.close();
         if (spaces.beginClosing()) {
             closing = Thread.currentThread();
             try {
@@ -348,6 +355,8 @@ final class Engine {
 
     /** Stops at once, and leaves the lease to expire. */
     void abandon() {
+        edits.close(Duration.ZERO);
+        closeListeners.close();
         if (spaces.beginClosing()) {
             closed.complete(null);
             var unused = disconnect();

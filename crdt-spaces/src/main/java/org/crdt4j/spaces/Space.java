@@ -80,6 +80,28 @@ public final class Space extends RoutedObjects {
         return engine.spaces.confirm(name, changes);
     }
 
+    /**
+     * Runs an edit on a thread of the library, after the earlier ones of this space. This never blocks, and {@link Spaces#close} waits for it.
+     *
+     * @throws IllegalStateException if the spaces are closed
+     */
+    @InternalApi
+    public void enqueue(Runnable edit) {
+        engine.edits.add(name, Objects.requireNonNull(edit, "edit"));
+    }
+
+    /** {@return whether the calling thread is running an edit that was enqueued for this space, and does not hold the lock of a space} */
+    @InternalApi
+    public boolean isInEnqueuedEdit() {
+        return engine.edits.isCurrent(name) && !Caller.isInsideASpace();
+    }
+
+    @InternalApi
+    @Override
+    public Subscription onClose(Runnable listener) {
+        return engine.closeListeners.add(listener);
+    }
+
     /** Changes several objects of this space as one event, like {@link Replica#update}. */
     public void update(Consumer<? super Transaction> changes) {
         update(ANY_OBJECT, changes);

@@ -3,6 +3,9 @@ package org.crdt4j.spaces;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.DeviceSync;
@@ -123,13 +126,26 @@ public final class Spaces implements AutoCloseable {
         return engine.client.mySpaces();
     }
 
+    /** {@return a future that completes when the edits that were {@linkplain Space#enqueue enqueued} so far have been made} */
+    @InternalApi
+    public CompletableFuture<Void> whenEdited() {
+        return engine.edits.whenMade();
+    }
+
+    /** Calls a listener when these spaces are closed, or at once if they are. It must not block. */
+    @InternalApi
+    public Subscription onClose(Runnable listener) {
+        return engine.closeListeners.add(listener);
+    }
+
     /** {@return the figures for metrics and health checks} */
     public SpacesStats stats() {
         return engine.spaces.stats();
     }
 
     /**
-     * Waits until all changes are stored, gives the identity back and closes the store. It also waits for the calls of {@link
+     * Waits until all changes are stored, gives the identity back and closes the store. That includes the edits that Kotlin's {@code edit}
+     * and {@code submit} have yet to make. It also waits for the calls of {@link
      * SpacesBuilder#onLost}. Handles throw from then on. A further call only waits for the first one, unless it comes from a
      * listener or from {@code onLost}.
      *
