@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kotlin
 
+import java.util.IdentityHashMap
+import java.util.concurrent.atomic.AtomicBoolean
 import kotlin.reflect.KClass
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.channels.Channel
 import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.channelFlow
 import kotlinx.coroutines.flow.conflate
 import kotlinx.coroutines.flow.distinctUntilChanged
+import kotlinx.coroutines.flow.emptyFlow
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.flowOn
+import kotlinx.coroutines.launch
 import org.crdt4j.crdt.ValueChange
 import org.crdt4j.replica.Handle
 import org.crdt4j.replica.LiveView
@@ -17,47 +22,100 @@ import org.crdt4j.replica.ReplicatedDocument
 import org.crdt4j.replica.Subscription
 import org.crdt4j.spaces.Space
 import org.crdt4j.spaces.Spaces
+import org.crdt4j.spaces.sync.Presence
+import org.crdt4j.spaces.sync.SetAsideWork
 import org.crdt4j.spaces.sync.SyncReport
 import org.crdt4j.spaces.sync.SyncStatus
 
 /**
  * Returns a flow of immutable snapshots of this object: the present one, and a new one whenever the value changes.
  *
- * Like all flows of this package, it subscribes and reads on [Dispatchers.IO], and unsubscribes when its collector is cancelled. It does not
- * complete. A slow collector gets the latest value, and never delays a writer.
+ * Like all flows of this package, it subscribes and reads on [Dispatchers.IO], and unsubscribes when its collector is cancelled. It completes
+ * when its spaces or its replica are closed. A slow collector gets the latest value, and never delays a writer. A value that cannot be
+ * read is logged and left out, and the flow goes on with the next change.
  */
-public fun <V : Any> Handle<V, *>.snapshots(): Flow<V> =
-    reading({ changed -> onChange { changed() } }) { current() }.distinctUntilChanged(::haveSameContent)
+public fun <V : Any> Handle<V, *>.snapshots(): Flow<V> = snapshots(loggingOfRead("'${name()}'"))
 
-/** Returns a flow of the document as a data class or a record, with null while it does not [exist][ReplicatedDocument.exists]. */
-public fun <T : Any> ReplicatedDocument.watch(type: KClass<T>): Flow<T?> =
-    reading({ changed -> onChange { changed() } }) { find(type) }.distinctUntilChanged(::haveSameContent)
+/** Like the other `snapshots`, but passes the reason why a value cannot be read to a function, which may end the flow by throwing. */
+public fun <V : Any> Handle<V, *>.snapshots(onUnreadable: (Exception) -> Unit): Flow<V> =
+    reading(::onClose, { changed -> onChange { changed() } }, onUnreadable) { current() }.distinctUntilChanged(::haveSameContent)
+
+/**
+ * Returns a flow of the document as a data class or a record, with null while it does not [exist][ReplicatedDocument.exists]. The flow
+ * fails with an [IllegalArgumentException] if the class cannot be used as a document, since no later change can help then.
+ */
+public fun <T : Any> ReplicatedDocument.watch(type: KClass<T>): Flow<T?> = watch(type, loggingOfRead("'${name()}'"))
+
+/** Like the other `watch`, but passes the reason why a value cannot be read to a function, which may end the flow by throwing. */
+public fun <T : Any> ReplicatedDocument.watch(type: KClass<T>, onUnreadable: (Exception) -> Unit): Flow<T?> =
+    reading(::onClose, { changed -> onChange { changed() } }, { if (it is IllegalArgumentException) throw it else onUnreadable(it) }) {
+        find(type)
+    }.distinctUntilChanged(::haveSameContent)
 
 /** Returns a flow of the document as a [T], with null while it does not [exist][ReplicatedDocument.exists]. */
 public inline fun <reified T : Any> ReplicatedDocument.watch(): Flow<T?> = watch(T::class)
 
+/** Returns a flow of the document as a [T], and passes the reason why a value cannot be read to a function. */
+public inline fun <reified T : Any> ReplicatedDocument.watch(noinline onUnreadable: (Exception) -> Unit): Flow<T?> =
+    watch(T::class, onUnreadable)
+
 /**
  * Returns a flow of the results of a query on several objects: the present result, and another after changes of the objects with a prefix.
  * Successive results may be equal. The query sees all objects in one state, so never a part of a transaction. Writers wait while it runs.
+ * What it throws is logged, and it runs again after the next change.
  *
  * @param prefix the start of the names of all objects that the query reads
  * @param query only reads, and only this space. If it returns a live view, the flow emits a snapshot of it; for a part of the result, call `snapshot()`
  */
-public fun <T> Space.watch(prefix: String = "", query: Space.() -> T): Flow<T> =
-    reading({ changed -> onChange(prefix) { changed() } }) { readTogether { listOf(snapshotOf(query())) }.single() }
+public fun <T> Space.watch(prefix: String = "", query: Space.() -> T): Flow<T> = watch(prefix, loggingOfRead(toString()), query)
+
+/** Like the other `watch`, but passes what the query throws to a function, which may end the flow by throwing. */
+public fun <T> Space.watch(prefix: String, onUnreadable: (Exception) -> Unit, query: Space.() -> T): Flow<T> =
+    reading(::onClose, { changed -> onChange(prefix) { changed() } }, onUnreadable) { readTogether { listOf(snapshotOf(query())) }.single() }
 
 /** Returns a flow of the results of a query on several objects of a replica, like the function for a space. */
-public fun <T> Replica.watch(prefix: String = "", query: Replica.() -> T): Flow<T> =
-    reading({ changed -> onChange(prefix) { changed() } }) { readTogether { listOf(snapshotOf(query())) }.single() }
+public fun <T> Replica.watch(prefix: String = "", query: Replica.() -> T): Flow<T> = watch(prefix, loggingOfRead("a replica"), query)
+
+/** Like the other `watch`, but passes what the query throws to a function, which may end the flow by throwing. */
+public fun <T> Replica.watch(prefix: String, onUnreadable: (Exception) -> Unit, query: Replica.() -> T): Flow<T> =
+    reading(::onClose, { changed -> onChange(prefix) { changed() } }, onUnreadable) { readTogether { listOf(snapshotOf(query())) }.single() }
 
 /** Returns a flow of how this space of a client stands to the server. It may skip short-lived statuses. */
-public fun Space.statuses(): Flow<SyncStatus> = latest<SyncStatus> { listener -> sync().onStatus { listener(it) } }
+public fun Space.statuses(): Flow<SyncStatus> = latest<SyncStatus>(::onClose) { listener -> sync().onStatus { listener(it) } }
 
 /** Like [statuses], with the kind of the reason, whether the space has ever been synchronised, and how much work is set aside. */
-public fun Space.reports(): Flow<SyncReport> = latest<SyncReport> { listener -> sync().onReport { listener(it) } }
+public fun Space.reports(): Flow<SyncReport> = latest<SyncReport>(::onClose) { listener -> sync().onReport { listener(it) } }
 
 /** Returns a flow of one report for all spaces of this client. It may skip short-lived reports. */
-public fun Spaces.reports(): Flow<SyncReport> = latest<SyncReport> { listener -> sync().onReport { listener(it) } }
+public fun Spaces.reports(): Flow<SyncReport> = latest<SyncReport>(::onClose) { listener -> sync().onReport { listener(it) } }
+
+/**
+ * Returns a flow of the sorted names of the spaces that the server lists for the user of this client; see [Spaces.mySpaces]. It emits
+ * nothing until the device has got its first list, which it keeps for later starts.
+ */
+public fun Spaces.watchMySpaces(): Flow<Set<String>> = latest<Set<String>>(::onClose) { listener -> mySpaces().onChange { listener(it) } }
+
+/** Returns a flow of the work that was set aside in any space of this client, oldest first. Successive lists may have the same work. */
+public fun Spaces.watchSetAside(): Flow<List<SetAsideWork>> =
+    reading(::onClose, { changed -> sync().onReport { changed() } }, loggingOfRead("the work that was set aside")) {
+        if (sync().report().setAside() == 0) emptyList() else sync().setAside()
+    }.distinctUntilChanged { one, other -> one.isEmpty() && other.isEmpty() }
+
+/**
+ * Returns a flow of the other clients in this space. They see this client for as long as a flow of this function is collected.
+ *
+ * @param states what the others see of this client, such as the row of its cursor; see [Presence.set]. The latest one applies
+ */
+public fun Space.watchPresence(states: Flow<Map<String, String>> = emptyFlow()): Flow<List<Presence.Peer>> =
+    channelFlow {
+        SharedPresence(this@watchPresence).use { shared ->
+            val setting = launch { states.collect(shared.presence::set) }
+            latest<List<Presence.Peer>>(::onClose) { listener -> shared.presence.onChange { listener(it) } }.collect(::send)
+            setting.cancel()
+        }
+    }.flowOn(Dispatchers.IO).conflate()
+
+private fun loggingOfRead(source: String) = logging("a flow of $source leaves out a value that cannot be read")
 
 /* The equals of an application may compare only an id. */
 private fun haveSameContent(one: Any?, other: Any?): Boolean = ValueChange.between(listOf(one), listOf(other)) == null
@@ -66,23 +124,64 @@ private fun haveSameContent(one: Any?, other: Any?): Boolean = ValueChange.betwe
 private fun <T> snapshotOf(result: T): T = if (result is LiveView) result.snapshot() as T else result
 
 /* The first read follows the subscription, so no change is missed. Changes during a read lead to one further read. */
-private fun <T> reading(subscribe: (changed: () -> Unit) -> Subscription, read: () -> T): Flow<T> =
+private fun <T> reading(
+    onClose: (Runnable) -> Subscription,
+    subscribe: (changed: () -> Unit) -> Subscription,
+    onUnreadable: (Exception) -> Unit,
+    read: () -> T,
+): Flow<T> =
     flow {
-        val changes = Channel<Unit>(Channel.CONFLATED)
-        subscribe { changes.trySend(Unit) }.use {
-            while (true) {
-                emit(read())
-                changes.receive()
+        listen<Unit>(onClose, { listener -> subscribe { listener(Unit) }.also { listener(Unit) } }) { _, isClosed ->
+            val value = try {
+                read()
+            } catch (unreadable: Exception) {
+                if (!isClosed.get()) onUnreadable(unreadable)
+                return@listen
             }
+            emit(value)
         }
     }.flowOn(Dispatchers.IO).conflate()
 
-private fun <T> latest(subscribe: (listener: (T) -> Unit) -> Subscription): Flow<T> =
-    flow {
-        val values = Channel<T>(Channel.CONFLATED)
-        subscribe { values.trySend(it) }.use {
+private fun <T> latest(onClose: (Runnable) -> Subscription, subscribe: (listener: (T) -> Unit) -> Subscription): Flow<T> =
+    flow { listen(onClose, subscribe) { value, _ -> emit(value) } }.flowOn(Dispatchers.IO).conflate().distinctUntilChanged()
+
+/* Passes on the latest value of a listener until the source is closed. The closing is announced before the source refuses calls. */
+private suspend fun <T> listen(
+    onClose: (Runnable) -> Subscription,
+    subscribe: (listener: (T) -> Unit) -> Subscription,
+    take: suspend (value: T, isClosed: AtomicBoolean) -> Unit,
+) {
+    val values = Channel<T>(Channel.CONFLATED)
+    val isClosed = AtomicBoolean()
+    val closing = Runnable {
+        isClosed.set(true)
+        values.close()
+    }
+    onClose(closing).use {
+        val subscription = try {
+            subscribe { values.trySend(it) }
+        } catch (refusal: IllegalStateException) {
+            if (isClosed.get()) return else throw refusal
+        }
+        subscription.use {
             for (value in values) {
-                emit(value)
+                take(value, isClosed)
             }
         }
-    }.flowOn(Dispatchers.IO).conflate().distinctUntilChanged()
+    }
+}
+
+/* A client has one presence in a space. It stays until its last flow has ended, so that a new screen can overlap the old one. */
+private class SharedPresence(space: Space) : AutoCloseable {
+    val presence: Presence = synchronized(flows) {
+        space.sync().showPresence(emptyMap()).also { flows[it] = (flows[it] ?: 0) + 1 }
+    }
+
+    override fun close() = synchronized(flows) {
+        if (flows.compute(presence) { _, count -> count?.minus(1)?.takeIf { it > 0 } } == null) presence.close()
+    }
+
+    private companion object {
+        val flows = IdentityHashMap<Presence, Int>()
+    }
+}
