@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
@@ -26,8 +27,13 @@ public final class OkHttpNetwork implements ClientNetwork {
 
     private OkHttpNetwork(HttpUrl server, OkHttpClient http) {
         this.server = server;
-        /* The first message has the token, so a redirect would give it to another host. */
-        this.http = http.newBuilder().followRedirects(false).build();
+        /* The first message has the token, so a redirect would give it to another host. On a slow uplink, a full send buffer blocks a
+         * write for longer than OkHttp's timeout, and delays a ping. The client notices a dead connection by the silence of the server. */
+        this.http = http.newBuilder()
+                .followRedirects(false)
+                .writeTimeout(0, TimeUnit.SECONDS)
+                .pingInterval(0, TimeUnit.SECONDS)
+                .build();
     }
 
     /**
@@ -40,7 +46,10 @@ public final class OkHttpNetwork implements ClientNetwork {
         return new OkHttpNetwork(urlOf(server), Shared.HTTP);
     }
 
-    /** Like {@link #to(URI)}, with an HTTP client that has your certificates, proxy or interceptors. Redirects are never followed. */
+    /**
+     * Like {@link #to(URI)}, with an HTTP client that has your certificates, proxy or interceptors. Redirects are never followed. Its write
+     * timeout and its pings are not used, since they would end a slow upload.
+     */
     public static OkHttpNetwork to(URI server, OkHttpClient http) {
         return new OkHttpNetwork(urlOf(server), Objects.requireNonNull(http, "http"));
     }
