@@ -81,7 +81,7 @@ public final class AppSpaces {
         }
         Period period = enter();
         CompletableFuture<Void> sent =
-                period.opened.thenComposeAsync(spaces -> spaces.sync().sendAll(timeout), THREADS);
+                period.opened.thenComposeAsync(spaces -> spaces.whenEdited().thenCompose(edited -> spaces.sync().sendAll(timeout)), THREADS);
         CompletableFuture<Void> result = new CompletableFuture<>();
         Futures.forward(
                 CompletableFuture.anyOf(sent, result) // the result is first only if the caller has cancelled it
@@ -90,6 +90,16 @@ public final class AppSpaces {
                         .thenCompose(closed -> sent),
                 result);
         return result;
+    }
+
+    /**
+     * Tells the spaces that the network or the token has changed, like {@link Spaces#reconnect}. It does nothing while they are closed.
+     * {@link NetworkChanges} calls it for the network.
+     */
+    public synchronized void reconnect() {
+        if (latest != null && latest.users > 0) {
+            var unused = latest.opened.thenAcceptAsync(Spaces::reconnect, THREADS);
+        }
     }
 
     /**
