@@ -20,3 +20,19 @@
 # These two show at run time that this file was applied.
 -keep @interface org.crdt4j.internal.Shrinking$Kept
 -keep class org.crdt4j.internal.Shrinking$Probe
+
+# The library finds these classes of Kotlin by their names, and calls them by reflection.
+-keep class kotlin.time.Duration { long rawValue; *** box-impl(long); long unbox-impl(); }
+-keep class kotlin.time.Instant { *** Companion; long getEpochSeconds(); int getNanosecondsOfSecond(); }
+-keep class kotlin.time.Instant$Companion { *** fromEpochSeconds(long, int); }
+-keep class kotlin.uuid.Uuid { *** Companion; java.lang.String toString(); }
+-keep class kotlin.uuid.Uuid$Companion { *** fromLongs(long, long); }
+-keep class kotlin.ranges.IntRange, kotlin.ranges.LongRange, kotlin.ranges.CharRange { <init>(...); }
+-keep class kotlin.ranges.IntProgression, kotlin.ranges.LongProgression, kotlin.ranges.CharProgression { *** getFirst(); *** getLast(); }
+-keep class kotlin.Pair, kotlin.Triple { <fields>; <init>(...); }
+-keep interface kotlinx.collections.immutable.Immutable*, kotlinx.collections.immutable.Persistent*
+-keep class kotlinx.collections.immutable.ExtensionsKt {
+    *** toPersistentList(java.lang.Iterable);
+    *** toPersistentSet(java.lang.Iterable);
+    *** toPersistentMap(java.util.Map);
+}

@@ -2,6 +2,7 @@
 package org.crdt4j.codec;
 
 import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -67,7 +68,7 @@ record RecordClass(
         if (remainder == null && !hasAdditions()) {
             out.bytes().writeVarint(places.size());
             for (RecordPlace place : places) {
-                out.writeOwnPart(place.valueOf(value));
+                place.write(value, out);
             }
             return;
         }
@@ -81,7 +82,7 @@ record RecordClass(
             if (parts != null && place < parts.length && parts[place] != null) {
                 bytes.write(parts[place]);
             } else {
-                out.writeOwnPart(places.get(place).valueOf(value));
+                places.get(place).write(value, out);
             }
         }
         while (count > 0 && count <= places.size() && isLeftOut(places.get(count - 1), starts[count - 1], out)) {
@@ -103,7 +104,7 @@ record RecordClass(
             return false;
         }
         int end = out.bytes().size();
-        out.writeOwnPart(place.absent());
+        place.writeAbsent(out);
         boolean isDefault = out.bytes().isRepeated(start, end);
         out.bytes().truncate(end);
         return isDefault;
@@ -135,9 +136,25 @@ record RecordClass(
             }
         }
         in.setDoubt(outer);
-        Object value = construct(components);
+        Object value = constructConverted(components, size, in);
         if (unknown != null) {
             in.keep(value, new Remainder(unknown, unknownItems), this);
+        }
+        return value;
+    }
+
+    /* Only the components up to a size were stored; the others have their defaults. */
+    private Object constructConverted(@Nullable Object[] components, int size, ValueReader in) {
+        List<RecordPlace.OtherForm> otherForms = null;
+        for (int place = 0; place < Math.min(size, places.size()); place++) {
+            if (places.get(place).isConverted()) {
+                otherForms = otherForms == null ? new ArrayList<>(0) : otherForms;
+                places.get(place).convert(components, in, otherForms);
+            }
+        }
+        Object value = construct(components);
+        if (otherForms != null && !otherForms.isEmpty()) {
+            in.classes().otherForms().keep(value, otherForms);
         }
         return value;
     }

@@ -3,9 +3,15 @@ package org.crdt4j.codec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.CollectionConverter;
+import org.crdt4j.internal.Contents;
+import org.crdt4j.internal.Conversion;
+import org.crdt4j.internal.Conversions;
+import org.crdt4j.internal.InlineClasses;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.ArrayComparison;
@@ -14,10 +20,18 @@ import org.jspecify.annotations.Nullable;
 /** One position in the stored form of a record: an existing or a removed component. */
 final class RecordPlace {
 
+    /**
+     * A component that was read in another form than this replica writes, such as a duration of release 0.4.0. It is passed on in that
+     * form, since its writer may know no other.
+     */
+    record OtherForm(RecordPlace place, Object shown, Object stored) {}
+
     private final Part part;
     private final int index;
     private final @Nullable RecordPart component;
     private final Class<?> held;
+    private final @Nullable Conversion conversion;
+    private final @Nullable Object absent;
     private volatile byte @Nullable [] standIn;
 
     private RecordPlace(Part part, int index, @Nullable RecordPart component) {
@@ -25,6 +39,16 @@ final class RecordPlace {
         this.index = index;
         this.component = component;
         this.held = component == null ? Object.class : Boxes.of(component.type());
+        this.conversion = component == null ? null : Conversions.of(component.genericType());
+        this.absent = absentIn(part, component);
+    }
+
+    /* The default of a value class may be given as an instance of it, or as what that wraps. */
+    private static @Nullable Object absentIn(Part part, @Nullable RecordPart component) {
+        Object given = part.absent();
+        return given == null || component == null || component.inline() == null
+                ? given
+                : InlineClasses.unwrapped(given);
     }
 
     /** Returns the positions of a record, whose components have to match its history. */
@@ -47,7 +71,7 @@ final class RecordPlace {
     }
 
     private static void checkDefault(Class<?> type, RecordPart component, Part part) {
-        Object absent = part.absent();
+        Object absent = absentIn(part, component);
         boolean fits = absent == null
                 ? !component.excludesNull()
                 : Boxes.of(component.type()).isInstance(absent);
@@ -75,12 +99,12 @@ final class RecordPlace {
     /** Returns the value of this component in older values. */
     @Nullable
     Object absent() {
-        return part.absent();
+        return absent;
     }
 
     /** Refuses defaults that cannot be written. */
     void checkDefaults(ValueWriter writer) {
-        writer.writeOwnPart(part.absent());
+        writeAbsent(writer);
         writer.writeOwnPart(part.standIn());
     }
 
@@ -88,6 +112,62 @@ final class RecordPlace {
     @Nullable
     Object valueOf(Object value) {
         return component == null ? part.standIn() : component.valueIn(value);
+    }
+
+    /** Writes the value of this component in older values. */
+    void writeAbsent(ValueWriter out) {
+        out.writeOwnPart(stored(absent, out.classes()));
+    }
+
+    /** Writes the value of a record at this position. */
+    void write(Object record, ValueWriter out) {
+        Object value = valueOf(record);
+        List<OtherForm> others =
+                conversion == null ? null : out.classes().otherForms().of(record);
+        for (OtherForm other : others == null ? List.<OtherForm>of() : others) {
+            if (equals(other.place) && Contents.areSame(value, other.shown)) { // a var may have been assigned since
+                out.writeOwnPart(other.stored);
+                return;
+            }
+        }
+        out.writeOwnPart(stored(value, out.classes()));
+    }
+
+    private @Nullable Object stored(@Nullable Object value, ValueClasses classes) {
+        return conversion == null || value == null
+                ? value
+                : conversion.stored(value, classes.declaredChanges()::isRegistered);
+    }
+
+    /** Replaces the stored form of this component among the constructor arguments by its value, and notes an unusual form. */
+    void convert(@Nullable Object[] components, ValueReader in, List<OtherForm> otherForms) {
+        Object stored = conversion == null ? null : components[index];
+        if (conversion == null || stored == null) {
+            return;
+        }
+        try {
+            Object shown = conversion.shown(stored);
+            components[index] = shown;
+            if (!Contents.areSame(stored, stored(shown, in.classes()))) {
+                otherForms.add(new OtherForm(this, shown, stored));
+            }
+        } catch (Conversion.Unknown unknown) {
+            throw in.ofLaterVersion(
+                    new IncompatibleTypeException(this + " holds " + unknown.getMessage() + ": update this node"));
+        } catch (Conversion.Invalid invalid) {
+            throw new IncompatibleTypeException(
+                    this + " holds a value that a constructor refuses here",
+                    Objects.requireNonNullElse(invalid.getCause(), invalid));
+        }
+    }
+
+    boolean isConverted() {
+        return conversion != null;
+    }
+
+    @Override
+    public String toString() {
+        return component == null ? describe() : component.owner().getName() + "." + part.name();
     }
 
     /** Stores a value among the constructor arguments. */

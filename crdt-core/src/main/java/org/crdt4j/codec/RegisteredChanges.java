@@ -31,9 +31,11 @@ final class RegisteredChanges implements DeclaredChanges {
             return List.of();
         }
         return known.places().stream()
-                .map(RecordPlace::part)
-                .map(part -> new Component(
-                        part.names(), part.fate() == Fate.PRESENT, substituteOf(part), earlyNameOf(part, record)))
+                .map(place -> new Component(
+                        place.part().names(),
+                        place.part().fate() == Fate.PRESENT,
+                        substituteOf(place),
+                        earlyNameOf(place.part(), record)))
                 .toList();
     }
 
@@ -45,10 +47,10 @@ final class RegisteredChanges implements DeclaredChanges {
         return part.isAdded() ? null : part.first();
     }
 
-    private static @Nullable Object substituteOf(Part part) {
-        return switch (part.fate()) {
-            case PRESENT -> part.absent();
-            case REMOVED -> part.standIn();
+    private static @Nullable Object substituteOf(RecordPlace place) {
+        return switch (place.part().fate()) {
+            case PRESENT -> place.absent();
+            case REMOVED -> place.part().standIn();
             case DROPPED -> null;
         };
     }

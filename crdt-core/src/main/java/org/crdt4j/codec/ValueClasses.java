@@ -37,6 +37,7 @@ final class ValueClasses {
     private final List<OwnClass> own;
     private final ValueFormat<?>[] formats = new ValueFormat<?>[Tag.SHORT_TEXT];
     private final Remainders remainders = new Remainders();
+    private final InstanceNotes<List<RecordPlace.OtherForm>> otherForms = new InstanceNotes<>();
     private final Set<Map.Entry<Integer, List<String>>> ignoredOrders;
     private final @Nullable IntConsumer onRead;
     private final DeclaredChanges declaredChanges = new RegisteredChanges(byClass, remainders);
@@ -110,6 +111,11 @@ final class ValueClasses {
     /** Returns the stored parts of records that have no component here. */
     Remainders remainders() {
         return remainders;
+    }
+
+    /** Returns the components of records that were read in another form than this replica writes. */
+    InstanceNotes<List<RecordPlace.OtherForm>> otherForms() {
+        return otherForms;
     }
 
     DeclaredChanges declaredChanges() {

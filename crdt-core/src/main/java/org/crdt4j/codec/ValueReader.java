@@ -47,6 +47,10 @@ final class ValueReader {
         return bytes;
     }
 
+    ValueClasses classes() {
+        return classes;
+    }
+
     /** Returns whether the current value has to equal its copies. */
     boolean isKey() {
         return key;

@@ -24,6 +24,10 @@ final class ValueWriter {
         return bytes;
     }
 
+    ValueClasses classes() {
+        return classes;
+    }
+
     /** Returns whether the current value has to equal its copies. */
     boolean isKey() {
         return key;

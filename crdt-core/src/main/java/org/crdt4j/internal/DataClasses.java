@@ -24,7 +24,7 @@ final class DataClasses {
         for (KotlinMetadata.Parameter parameter : metadata.parameters()) {
             Field field = fieldOf(type, parameter.name());
             Type declared = GenericType.withoutWildcards(Shrinking.typeOf(field));
-            InlineClasses inline = InlineClasses.in(declared);
+            InlineClasses inline = InlineClasses.in(declared, parameter.valueClassIn(type));
             parts.add(new RecordPart(
                     parameter.name(),
                     field,

@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,29 @@ public record GenericType(Type raw, List<Type> arguments) implements Parameteriz
                             .toList());
         }
         return type;
+    }
+
+    /** Returns the class of a type, and {@code Object} for a type parameter. */
+    static Class<?> classOf(Type type) {
+        Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
+        return raw instanceof Class<?> known ? known : Object.class;
+    }
+
+    /** Returns the type arguments of a type, of which a class has none. */
+    static List<Type> argumentsOf(Type type) {
+        return type instanceof ParameterizedType generic ? List.of(generic.getActualTypeArguments()) : List.of();
+    }
+
+    /** Returns a type with arguments in the place of some type parameters. */
+    static Type resolved(Type type, Map<Type, Type> arguments) {
+        if (type instanceof ParameterizedType generic) {
+            return new GenericType(
+                    generic.getRawType(),
+                    argumentsOf(type).stream()
+                            .map(argument -> resolved(argument, arguments))
+                            .toList());
+        }
+        return arguments.getOrDefault(type, type);
     }
 
     @Override

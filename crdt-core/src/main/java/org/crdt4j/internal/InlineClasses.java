@@ -1,71 +1,120 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.internal;
 
-import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.crdt4j.platform.PerClass;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts between a type with Kotlin's value classes and the type that has the wrapped classes in their place. The compiler does that for
- * most properties, but not inside a collection, or for a nullable value class that wraps a primitive.
+ * Converts between a type of Kotlin and the type that a Java record has in its place: the wrapped classes in the place of value classes, and
+ * the JDK's collections in the place of the immutable ones of kotlinx. The compiler unwraps most properties itself, but not inside a
+ * collection, or a nullable value class that wraps a primitive.
  *
- * @param stored the type without value classes
+ * @param stored the type of the Java record
  * @param unwrap converts a value of the declared type to the stored type
- * @param wrap converts it back
+ * @param wrap converts it back, and throws {@link Conversion.Invalid} if the {@code init} block of a value class refuses it
  */
 public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOperator<Object> wrap) {
 
-    private static final Set<Type> CONTAINERS = Set.of(List.class, Set.class, Collection.class, Map.class);
+    private static final PerClass<Optional<InlineClasses>> OF_VALUE_CLASSES = new PerClass<>() {
+        @Override
+        protected Optional<InlineClasses> computeValue(Class<?> type) {
+            return Optional.ofNullable(unboxOf(type)).map(unbox -> ofBoxed(type, unbox));
+        }
+    };
 
     /** Returns the conversion for a type without wildcards, or null if it needs none. */
     static @Nullable InlineClasses in(Type declared) {
-        if (declared instanceof ParameterizedType generic) {
-            return CONTAINERS.contains(generic.getRawType()) ? inContainer(generic) : in(generic.getRawType());
+        Class<?> type = GenericType.classOf(declared);
+        if (declared instanceof ParameterizedType && Wrappers.isCollection(KotlinValues.plainCollectionOf(type))) {
+            return inCollection(type, GenericType.argumentsOf(declared));
         }
-        return declared instanceof Class<?> type && !type.getName().startsWith("java.") ? ofValueClass(type) : null;
+        return type.getName().startsWith("java.")
+                ? null
+                : OF_VALUE_CLASSES.get(type).orElse(null);
     }
 
-    private static InlineClasses orUnchanged(Type declared) {
-        InlineClasses found = in(declared);
+    /**
+     * Returns the conversion for a field, or null if it needs none.
+     *
+     * @param valueClass the value class that Kotlin declares for the field, or null
+     */
+    static @Nullable InlineClasses in(Type field, @Nullable Class<?> valueClass) {
+        return valueClass == null || valueClass == GenericType.classOf(field)
+                ? in(field)
+                : ofUnboxed(valueClass, field);
+    }
+
+    /** Returns what an instance of a value class wraps, and any other value as it is. */
+    public static Object unwrapped(Object value) {
+        InlineClasses inline = in(value.getClass());
+        return inline == null ? value : inline.unwrap.apply(value);
+    }
+
+    static boolean isValueClass(Class<?> type) {
+        return unboxOf(type) != null;
+    }
+
+    private static @Nullable Method unboxOf(Class<?> type) {
+        try {
+            return type.getDeclaredMethod("unbox-impl");
+        } catch (NoSuchMethodException otherClass) {
+            return null;
+        }
+    }
+
+    private static InlineClasses orUnchanged(Type declared, @Nullable InlineClasses found) {
         return found != null ? found : new InlineClasses(declared, value -> value, value -> value);
     }
 
     /** Returns the class of the stored type. */
     Class<?> storedClass() {
-        Type raw = stored instanceof ParameterizedType generic ? generic.getRawType() : stored;
-        return raw instanceof Class<?> type ? type : Object.class;
+        return GenericType.classOf(stored);
     }
 
-    private static @Nullable InlineClasses ofValueClass(Class<?> type) {
-        Method unbox;
-        Method box;
-        try {
-            unbox = type.getDeclaredMethod("unbox-impl");
-            box = type.getDeclaredMethod("box-impl", unbox.getReturnType());
-        } catch (NoSuchMethodException otherClass) {
-            return null;
-        }
-        RecordType.open(type, List.of(unbox, box));
+    private static InlineClasses ofBoxed(Class<?> type, Method unbox) {
         Class<?> wrapped = unbox.getReturnType();
-        InlineClasses content = orUnchanged(
-                wrapped.isPrimitive() ? MethodType.methodType(wrapped).wrap().returnType() : contentOf(type));
+        Method box = staticMethod(type, "box-impl", wrapped);
+        RecordType.open(type, List.of(unbox));
+        InlineClasses content = ofUnboxed(type, wrapped.isPrimitive() ? Wrappers.boxed(wrapped) : contentOf(type));
         return new InlineClasses(
                 content.stored,
                 value -> content.unwrap.apply(call(unbox, value)),
                 value -> call(box, null, content.wrap.apply(value)));
+    }
+
+    /* Converts what the compiler has in the place of a value class. That may wrap another one, which is then unboxed too. */
+    private static InlineClasses ofUnboxed(Class<?> type, Type unboxed) {
+        if (type.getName().equals(KotlinValues.DURATION)) {
+            return orUnchanged(DurationBits.typeOf(GenericType.classOf(unboxed)), null);
+        }
+        InlineClasses content = orUnchanged(
+                unboxed, in(unboxed, KotlinMetadata.valueClassWrappedBy(type).orElse(null)));
+        if (type.getName().startsWith("kotlin.")) { // unsigned numbers check nothing
+            return content;
+        }
+        Method init = staticMethod(
+                type, "constructor-impl", Objects.requireNonNull(unboxOf(type)).getReturnType());
+        return new InlineClasses(content.stored, content.unwrap, value -> call(init, null, content.wrap.apply(value)));
+    }
+
+    private static Method staticMethod(Class<?> type, String name, Class<?> parameter) {
+        try {
+            Method method = type.getDeclaredMethod(name, parameter);
+            RecordType.open(type, List.of(method));
+            return method;
+        } catch (NoSuchMethodException removed) {
+            throw Shrinking.refusal(type, "its method " + name + " is missing");
+        }
     }
 
     /* only the field has the type arguments */
@@ -81,7 +130,9 @@ public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOper
         Object result;
         try {
             result = method.invoke(target, arguments);
-        } catch (ReflectiveOperationException impossible) {
+        } catch (InvocationTargetException refusal) {
+            throw new Conversion.Invalid(refusal);
+        } catch (IllegalAccessException impossible) {
             throw new IllegalStateException(impossible);
         }
         if (result == null) {
@@ -91,37 +142,23 @@ public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOper
         return result;
     }
 
-    private static @Nullable InlineClasses inContainer(ParameterizedType declared) {
-        List<Type> arguments = List.of(declared.getActualTypeArguments());
-        List<InlineClasses> parts =
-                arguments.stream().map(InlineClasses::orUnchanged).toList();
-        List<Type> stored = parts.stream().map(InlineClasses::stored).toList();
-        if (stored.equals(arguments)) {
-            return null;
+    private static @Nullable InlineClasses inCollection(Class<?> type, List<Type> arguments) {
+        List<InlineClasses> parts = arguments.stream()
+                .map(argument -> orUnchanged(argument, in(argument)))
+                .toList();
+        Class<?> plain = KotlinValues.plainCollectionOf(type);
+        Type stored =
+                new GenericType(plain, parts.stream().map(InlineClasses::stored).toList());
+        UnaryOperator<Object> copy = plain == type ? value -> value : KotlinValues.copierTo(type);
+        if (GenericType.argumentsOf(stored).equals(arguments)) {
+            return plain == type ? null : new InlineClasses(stored, value -> value, copy);
         }
         InlineClasses first = parts.get(0);
         InlineClasses last = parts.get(parts.size() - 1);
         return new InlineClasses(
-                new GenericType(declared.getRawType(), stored),
-                value -> converted(value, first.unwrap, last.unwrap),
-                value -> converted(value, first.wrap, last.wrap));
-    }
-
-    /* Anything that is no collection stays as it is, so that the constructor refuses it. */
-    private static Object converted(Object container, UnaryOperator<Object> keys, UnaryOperator<Object> values) {
-        if (container instanceof Map<?, ?> map) {
-            Map<@Nullable Object, @Nullable Object> entries = new LinkedHashMap<>();
-            map.forEach((key, value) -> entries.put(unlessNull(keys, key), unlessNull(values, value)));
-            return Collections.unmodifiableMap(entries);
-        }
-        if (container instanceof Collection<?> collection) {
-            List<@Nullable Object> elements = new ArrayList<>(collection.size());
-            collection.forEach(element -> elements.add(unlessNull(values, element)));
-            return container instanceof Set
-                    ? Collections.unmodifiableSet(new LinkedHashSet<>(elements))
-                    : Collections.unmodifiableList(elements);
-        }
-        return container;
+                stored,
+                value -> Wrappers.converted(value, first.unwrap, last.unwrap),
+                value -> copy.apply(Wrappers.converted(value, first.wrap, last.wrap)));
     }
 
     static @Nullable Object unlessNull(UnaryOperator<Object> conversion, @Nullable Object value) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param annotated where its annotations are, by precedence
  * @param nullness what its type says about null
  * @param hasDefault whether Kotlin declares a default for it
- * @param inline converts the value classes in it; null if it has none
+ * @param inline converts the value classes and the immutable collections in it; null if it has none
  */
 public record RecordPart(
         String name,
@@ -49,7 +49,8 @@ public record RecordPart(
         return inline != null ? inline.storedClass() : parameterType();
     }
 
-    Class<?> parameterType() {
+    /** Returns the class of the parameter of the constructor. */
+    public Class<?> parameterType() {
         return source instanceof Method accessor ? accessor.getReturnType() : ((Field) source).getType();
     }
 

@@ -99,6 +99,12 @@ public final class RecordType {
         return isRecord(type) || isDataClass(type);
     }
 
+    /** Returns whether a class is a record, a data class or an object of Kotlin. */
+    static boolean describesWithObjects(Class<?> type) {
+        return isRecord(type)
+                || (!type.getName().startsWith("java.") && METADATA.get(type).isPresent());
+    }
+
     /**
      * Describes a class. That may also be an object of Kotlin.
      *
@@ -116,7 +122,7 @@ public final class RecordType {
                 type,
                 METADATA.get(type)
                         .orElseThrow(() -> new IllegalArgumentException(type.getName()
-                                + " is neither a record nor a Kotlin data class. Of a sealed type, register each class. "
+                                + " is neither a record nor a Kotlin data class. A sealed type needs no registration as a component; to use it as a value, register each case. "
                                 + Shrinking.REMEDY)));
     }
 
@@ -138,15 +144,16 @@ public final class RecordType {
     /**
      * Creates an instance.
      *
-     * @throws InvocationTargetException if the constructor refuses the values, or if a null is given for a type that excludes it
+     * @throws InvocationTargetException if the constructor or a value class refuses the values, or if a null is given for a type that excludes it
      * @throws IllegalArgumentException if the values have other classes than the components
      */
     public Object construct(@Nullable Object[] values) throws InvocationTargetException {
         if (!isDataClass) {
             return call(constructor, values);
         }
-        checkNulls(values, new BitSet());
-        return call(constructor, argumentsOf(values, values.length));
+        BitSet none = new BitSet(0);
+        checkNulls(values, none);
+        return call(constructor, argumentsOf(values, values.length, none));
     }
 
     /** Like {@link #construct(Object[])}, but the components at some positions get {@linkplain RecordPart#hasDefault their defaults}. */
@@ -156,7 +163,7 @@ public final class RecordType {
             return construct(values);
         }
         checkNulls(values, defaults);
-        @Nullable Object[] arguments = argumentsOf(values, withDefaults.getParameterCount());
+        @Nullable Object[] arguments = argumentsOf(values, withDefaults.getParameterCount(), defaults);
         int[] masks = new int[arguments.length - values.length - 1];
         defaults.stream().forEach(index -> masks[index / Integer.SIZE] |= 1 << (index % Integer.SIZE));
         for (int mask = 0; mask < masks.length; mask++) {
@@ -178,10 +185,18 @@ public final class RecordType {
         return part.valueIn(construct(values, position));
     }
 
-    private @Nullable Object[] argumentsOf(@Nullable Object[] values, int length) {
+    /* The argument in the place of a default is not used, so no value class checks it. */
+    private @Nullable Object[] argumentsOf(@Nullable Object[] values, int length, BitSet defaults)
+            throws InvocationTargetException {
         @Nullable Object[] arguments = new @Nullable Object[length];
-        for (int index = 0; index < values.length; index++) {
-            arguments[index] = parts.get(index).argumentOf(values[index]);
+        try {
+            for (int index = 0; index < values.length; index++) {
+                RecordPart part = parts.get(index);
+                arguments[index] =
+                        defaults.get(index) ? Wrappers.zeroOf(part.parameterType()) : part.argumentOf(values[index]);
+            }
+        } catch (Conversion.Invalid refusal) {
+            throw new InvocationTargetException(refusal.getCause());
         }
         return arguments;
     }

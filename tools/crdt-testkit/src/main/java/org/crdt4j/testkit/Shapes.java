@@ -4,14 +4,18 @@ package org.crdt4j.testkit;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MapKind;
@@ -19,6 +23,9 @@ import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.document.OrElse;
+import org.crdt4j.internal.Conversion;
+import org.crdt4j.internal.Conversions;
+import org.crdt4j.internal.DurationBits;
 import org.crdt4j.internal.GenericType;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
@@ -35,6 +42,9 @@ record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplie
     private record Declared(@Nullable Kind kind, @Nullable String id, boolean isPositive) {
         static final Declared NOTHING = new Declared(null, null, false);
     }
+
+    /* Kotlin's own classes get the values of these. */
+    private static final Set<Class<?>> KOTLIN_COUNTERPARTS = Set.of(Instant.class, Duration.class, UUID.class);
 
     Shape of(Class<?> record) {
         return ofRecord(record, null);
@@ -113,7 +123,13 @@ record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplie
 
     private Shape ofType(Type type, Declared declared) {
         Class<?> raw = classOf(type);
-        Function<Random, ? extends @Nullable Object> given = supplied.get(List.of(SimpleValues.boxed(raw)));
+        Function<Random, ? extends @Nullable Object> given =
+                DurationBits.isType(type) ? null : supplied.get(List.of(SimpleValues.boxed(raw)));
+        Conversion conversion = given == null ? Conversions.of(type) : null;
+        if (conversion != null && KOTLIN_COUNTERPARTS.contains(conversion.storedClass())) {
+            Shape counterpart = ofType(conversion.storedClass(), Declared.NOTHING);
+            return new Shape.Single(random -> conversion.shown(Objects.requireNonNull(counterpart.random(random, 0))));
+        }
         Function<Random, ? extends @Nullable Object> values =
                 given != null ? given : SimpleValues.of(raw, declared.isPositive ? 1 : 0);
         if (values != null && !RecordType.describes(raw)) {
