@@ -63,8 +63,11 @@ final class Component {
         advice = new Advice(record, record.getName() + "." + name);
         merging = given != null ? given : annotated(component, advice);
         boolean isDeclaredNullable = component.isNullable() && component.type() != Optional.class;
-        Type declared = isDeclaredNullable ? new GenericType(Optional.class, List.of(resolved)) : resolved;
-        field = new FieldForms(advice, nested, changes).of(declared, merging);
+        Type content = isRegisteredCollection(component, merging, changes) ? component.parameterType() : resolved;
+        Type declared = isDeclaredNullable ? new GenericType(Optional.class, List.of(content)) : content;
+        FieldForms forms = new FieldForms(advice, nested, changes);
+        field = forms.of(declared, merging);
+        forms.checkStorable(field);
         kind = field.kind();
         mayBeHidden = isDeclaredNullable || component.type() == Optional.class;
         isNullable = isDeclaredNullable || (!mayBeHidden && field.compound() instanceof FormerRegister);
@@ -83,6 +86,19 @@ final class Component {
         boolean takesKotlinDefault =
                 !hasOwnDefault && ofHistory == null && (kind == Kind.REGISTER || (isRecord && !optional));
         kotlinDefault = component.hasDefault() && takesKotlinDefault ? new KotlinDefault(owner, component) : null;
+    }
+
+    /* Release 0.4.0 could store an immutable collection of kotlinx only as a registered class, which is a register. */
+    private static boolean isRegisteredCollection(RecordPart component, Merging merging, DeclaredChanges changes) {
+        Class<?> declared = component.parameterType();
+        boolean mayBeRegister = merging.byKey() == null
+                && merging.id() == null
+                && (merging.kind() == null || merging.kind() == Kind.REGISTER);
+        return mayBeRegister
+                && component.inline() != null
+                && declared != component.type()
+                && declared.isInterface()
+                && changes.isRegistered(declared);
     }
 
     /* If a counter, a list or a text started with content, two replicas could both write that content, and it would be there twice. */

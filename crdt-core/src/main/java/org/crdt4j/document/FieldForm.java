@@ -270,6 +270,11 @@ final class FieldForm {
             throw new IncompatibleTypeException("the field " + place
                     + " cannot be changed here without losing its entries, as it holds " + unknown.reason());
         }
+        if (form.hasUnknownEntry(present)) {
+            throw new IncompatibleTypeException(
+                    "the field " + place
+                            + " cannot be changed here without losing its entries, as it holds a case that this version does not have");
+        }
         Object stored;
         if (element != null && present instanceof Collection<?> elements && element.fitsAll(elements)) {
             StoredList list = new StoredList(elements, element, place.toString());

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.internal.StorableTypes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,9 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
         Type content = type == Optional.class && isWrittenOut ? ValueForm.argument(whole, 0) : whole;
         Kind kind = Objects.requireNonNullElse(
                 merging.kind(),
-                type == Set.class && isWrittenOut ? Kind.SET : undeclaredKindOf(ValueForm.rawClass(content)));
+                type == Set.class && isWrittenOut
+                        ? Kind.SET
+                        : singleKindOf(ValueForm.rawClass(content), advice.owner()));
         FieldForm form = formOf(kind, kind == Kind.REGISTER || kind == Kind.DOCUMENT ? content : whole);
         if (kind != Kind.DOCUMENT || !(content instanceof TypeArgument)) {
             return form;
@@ -61,21 +64,16 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
         return isNested ? Kind.DOCUMENT : Kind.REGISTER;
     }
 
-    /* A nested data class that R8 has shrunk looks like any other class, and its stored fields would be read as an absent register. */
-    private Kind undeclaredKindOf(Class<?> type) {
-        Kind kind = singleKindOf(type, advice.owner());
-        boolean needsNoRegistration = type.isPrimitive()
-                || type.isArray()
-                || type.isEnum()
-                || type.getName().startsWith("java.");
-        advice.check(
-                kind == Kind.DOCUMENT
-                        || RecordType.isRecord(advice.owner())
-                        || needsNoRegistration
-                        || changes.canStore(type),
-                "of a data class or of a class that is registered with the codec, and " + type.getName()
-                        + " is neither. If it is a data class that R8 has processed, keep it with all members");
-        return kind;
+    /** Refuses a property of a data class whose values cannot be stored. That includes a nested data class that R8 has shrunk. */
+    void checkStorable(FieldForm field) {
+        MapForm entries = field.entries();
+        if (entries != null) {
+            checkStorable(entries.values());
+        } else if (field.kind() != Kind.DOCUMENT && !RecordType.isRecord(advice.owner())) {
+            Optional<String> problem =
+                    StorableTypes.problemOf(TypeArgument.plain(field.form().declared()), changes::canStore);
+            advice.check(problem.isEmpty(), "of a type that can be stored, but " + problem.orElse(""));
+        }
     }
 
     private FieldForm formOf(Kind kind, Type content) {

@@ -40,7 +40,11 @@ final class Immutability {
             "java.util.Collections$Unmodifiable",
             "java.util.Collections$Empty",
             "java.util.Collections$Singleton",
-            "kotlin.collections.Empty");
+            "kotlin.collections.Empty",
+            "kotlinx.collections.immutable.implementations.");
+
+    private static final List<String> IMMUTABLE_PACKAGES =
+            List.of("java.time.", "j$.time.", "kotlin.time.", "kotlin.uuid.", "kotlin.ranges.");
 
     private static final PerClass<Boolean> HAS_ONLY_FINAL_COMPONENTS = new PerClass<>() {
         @Override
@@ -93,7 +97,7 @@ final class Immutability {
                     && RecordType.of(value.getClass()).parts().stream()
                             .allMatch(part -> isSafe(part.valueIn(value), null));
         }
-        return name.startsWith("java.time.") || name.startsWith("j$.time.");
+        return IMMUTABLE_PACKAGES.stream().anyMatch(name::startsWith);
     }
 
     private static boolean hasSafeElements(Object value, @Nullable Object given) {

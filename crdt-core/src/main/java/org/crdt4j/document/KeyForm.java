@@ -3,34 +3,73 @@ package org.crdt4j.document;
 
 import java.math.BigInteger;
 import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Conversion;
+import org.crdt4j.internal.DurationBits;
+import org.crdt4j.internal.InlineClasses;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between the keys of a map in a record and the names of their fields. The name is the text of the key, so integer types are
  * interchangeable. No name is empty: the empty string, and a string that begins with U+0000, get that character in front.
+ *
+ * <p>A key with a conversion has the name of its stored form. The name of a duration is its {@link DurationBits} if these are exact, so
+ * that release 0.4.0 finds the same field.
  */
 record KeyForm(ValueForm form) {
 
-    static final String SUPPORTED = "a Map whose keys are strings, integers, enums, UUIDs or LocalDates";
+    static final String SUPPORTED =
+            "a Map whose keys are strings, integers, enums, UUIDs, LocalDates, Instants or Durations";
 
     private static final String ESCAPE = "\0";
 
     boolean isSupported() {
-        Class<?> type = form.type();
+        Class<?> type = storedClass();
         return type == String.class
                 || ValueForm.isInteger(type)
-                || type.isEnum()
+                || form.type().isEnum()
                 || type == UUID.class
+                || type == Instant.class
+                || type == Duration.class
                 || type == LocalDate.class;
     }
 
+    private Class<?> storedClass() {
+        return form.conversion() == null ? form.type() : form.conversion().storedClass();
+    }
+
     String nameOf(@Nullable Object key) {
-        return escaped(form.stored(key).toString());
+        Object stored = storedKey(key);
+        if (stored instanceof Duration duration
+                && DurationBits.toDuration(DurationBits.of(duration)).equals(duration)) {
+            return Long.toString(DurationBits.of(duration));
+        }
+        return escaped(stored.toString());
+    }
+
+    /* A name does not depend on what is registered. The application may give an id as an instance of its value class. */
+    private Object storedKey(@Nullable Object key) {
+        if (key == null || key instanceof InvalidValue) {
+            return form.stored(key);
+        }
+        Conversion conversion = form.conversion();
+        return conversion == null
+                ? form.stored(InlineClasses.unwrapped(key))
+                : InlineClasses.unwrapped(conversion.stored(key, any -> false));
+    }
+
+    /** Returns the order of the keys, which is that of their stored form; null if that is their natural order. */
+    @SuppressWarnings("unchecked") // each supported class is comparable
+    @Nullable
+    Comparator<Object> order() {
+        return form.conversion() == null ? null : Comparator.comparing(key -> (Comparable<Object>) storedKey(key));
     }
 
     /** Returns the name for the text of a key. */
@@ -59,11 +98,11 @@ record KeyForm(ValueForm form) {
             throw new IncompatibleTypeException("the field " + where + " has a key that is no "
                     + form.type().getName() + ": give a component another name when its class changes");
         }
-        return Optional.of(key);
+        return form.conversion() == null ? Optional.of(key) : form.shown(key, where);
     }
 
     private @Nullable Object parsed(String name) {
-        Class<?> type = form.type();
+        Class<?> type = storedClass();
         try {
             if (type == String.class) {
                 return name.startsWith(ESCAPE) ? name.substring(1) : name;
@@ -71,7 +110,13 @@ record KeyForm(ValueForm form) {
             if (type == UUID.class) {
                 return UUID.fromString(name);
             }
-            return type == LocalDate.class ? LocalDate.parse(name) : form.exact(new BigInteger(name));
+            if (type == Duration.class) {
+                return name.startsWith("P") ? Duration.parse(name) : DurationBits.toDuration(Long.parseLong(name));
+            }
+            if (type == Instant.class || type == LocalDate.class) {
+                return type == Instant.class ? Instant.parse(name) : LocalDate.parse(name);
+            }
+            return (type == form.type() ? form : ValueForm.of(type, form.changes())).exact(new BigInteger(name));
         } catch (IllegalArgumentException | DateTimeException unfit) {
             return null;
         }

@@ -52,7 +52,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
 
     /** Returns the keys that have a field, in their order. */
     Set<Object> keysIn(List<Document> documents, String where) {
-        Set<Object> present = new TreeSet<>();
+        Set<Object> present = new TreeSet<>(keys.order());
         for (Document document : documents) {
             for (Field field : document.keys()) {
                 if (field.kind() == values.kind() || values.compound() != null) {

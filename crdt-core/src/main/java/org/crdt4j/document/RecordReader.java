@@ -92,6 +92,7 @@ final class RecordReader {
             }
         }
         try {
+            InvalidValue.check(policy.components(), arguments);
             Object record = description.construct(Arrays.asList(arguments), pending);
             if (!isMutable && !Immutability.addsNothingMutable(record, arguments)) {
                 isMutable = true;

@@ -14,12 +14,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.CollectionConverter;
+import org.crdt4j.internal.Conversion;
+import org.crdt4j.internal.Conversions;
 import org.crdt4j.internal.Shrinking;
 import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts values between their form in a record and their form in a document. In a document, enums are strings, so that they need no
  * registration and a replica without a constant can pass it on. Lists and sets are converted element by element, and the integers in a map
- * are read in their declared size; all other values are the same in both forms.
+ * are read in their declared size. Kotlin's types and sealed types have a {@link Conversion}; all other values are the same in both forms.
  *
  * @param declared the type in the record
  * @param type the class in the record, boxed
@@ -35,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param entry the forms of the keys and of the values of a map; empty for other types
  * @param constants the names of the constants of an enum
  * @param changes what the codec declares about the classes of the application
+ * @param conversion converts a value that is neither a list nor a set; null if it needs none
  */
 record ValueForm(
         Type declared,
@@ -42,7 +46,8 @@ record ValueForm(
         @Nullable ValueForm element,
         List<ValueForm> entry,
         @Nullable ConstantNames constants,
-        DeclaredChanges changes) {
+        DeclaredChanges changes,
+        @Nullable Conversion conversion) {
 
     static ValueForm of(Type declared, DeclaredChanges changes) {
         Class<?> type = rawClass(declared);
@@ -55,7 +60,18 @@ record ValueForm(
                         ? List.of(of(argument(declared, 0), changes), of(argument(declared, 1), changes))
                         : List.of(),
                 type.isEnum() ? new ConstantNames(type, changes.constantsOf(type)) : null,
-                changes);
+                changes,
+                isCollection ? null : Conversions.of(TypeArgument.plain(declared)));
+    }
+
+    /** Returns whether a value or its elements have a conversion, so that reading may give an {@link InvalidValue}. */
+    boolean isConverted() {
+        return conversion != null || (element != null && element.isConverted());
+    }
+
+    /** Returns whether a stored map cannot be shown, because one of its entries has a case that this version does not have. */
+    boolean hasUnknownEntry(@Nullable Object stored) {
+        return !entry.isEmpty() && stored instanceof Map && converted(stored).isEmpty();
     }
 
     static Class<?> rawClass(Type type) {
@@ -85,8 +101,11 @@ record ValueForm(
             boolean staysConstant = declared instanceof TypeArgument && changes.isRegistered(type);
             return staysConstant ? value : constants.namesOf(value).get(0);
         }
+        if (value instanceof InvalidValue invalid) {
+            return invalid.stored();
+        }
         if (element == null) {
-            return value;
+            return conversion == null ? value : conversion.stored(value, changes::isRegistered);
         }
         Collection<Object> stored = value instanceof Set ? new LinkedHashSet<>() : new ArrayList<>();
         ((Collection<?>) value).forEach(part -> stored.add(element.stored(part)));
@@ -97,6 +116,26 @@ record ValueForm(
 
     /* returns an empty result if the value is or contains a constant or a class that this version does not have */
     Optional<Object> shown(Object stored, String where) {
+        if (conversion == null || stored instanceof UnknownValue) {
+            return checked(stored, where);
+        }
+        return converted(stored)
+                .flatMap(value -> value instanceof InvalidValue ? Optional.of(value) : checked(value, where));
+    }
+
+    private Optional<Object> converted(Object stored) {
+        try {
+            return Optional.of(conversion == null ? stored : conversion.shown(stored));
+        } catch (Conversion.Unknown unknown) {
+            return Optional.empty();
+        } catch (Conversion.Invalid invalid) {
+            Throwable cause = Objects.requireNonNullElse(invalid.getCause(), invalid);
+            return Optional.of(
+                    new InvalidValue(stored, Objects.requireNonNullElse(cause.getMessage(), cause.toString())));
+        }
+    }
+
+    private Optional<Object> checked(Object stored, String where) {
         if (constants != null && stored instanceof String name) {
             return constants.constantOf(name);
         }
