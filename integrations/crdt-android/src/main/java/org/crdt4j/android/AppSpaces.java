@@ -80,8 +80,10 @@ public final class AppSpaces {
             throw new IllegalArgumentException("the timeout must be positive, not " + timeout);
         }
         Period period = enter();
-        CompletableFuture<Void> sent =
-                period.opened.thenComposeAsync(spaces -> spaces.whenEdited().thenCompose(edited -> spaces.sync().sendAll(timeout)), THREADS);
+        CompletableFuture<Void> sent = period.opened.thenComposeAsync(
+                spaces ->
+                        spaces.whenEdited().thenCompose(edited -> spaces.sync().sendAll(timeout)),
+                THREADS);
         CompletableFuture<Void> result = new CompletableFuture<>();
         Futures.forward(
                 CompletableFuture.anyOf(sent, result) // the result is first only if the caller has cancelled it

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kotlin;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
@@ -50,4 +53,22 @@ public final class Records {
             Integer seats) {}
 
     public record None() {}
+
+    public sealed interface Payment {}
+
+    public record Cash() implements Payment {}
+
+    public record Card(String holder, Optional<Instant> expiry, Thread.State state, long limit) implements Payment {}
+
+    public record Lap(UUID id, Duration length) {}
+
+    public record Race(
+            Instant start,
+            Duration pause,
+            Payment fee,
+            List<Integer> lanes,
+            Set<UUID> runners,
+            @MergeById("id") List<Lap> laps,
+            @MergeByKey Map<Instant, Duration> splits,
+            @MergeByKey Map<Duration, UUID> leaders) {}
 }

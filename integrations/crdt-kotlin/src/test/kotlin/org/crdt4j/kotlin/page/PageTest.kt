@@ -1,80 +1,130 @@
 // SPDX-License-Identifier: Apache-2.0
+@file:OptIn(ExperimentalTime::class, ExperimentalUuidApi::class, ExperimentalCoroutinesApi::class)
+
 package org.crdt4j.kotlin.page
 
 import java.io.File
-import java.time.Instant
-import java.util.UUID
-import kotlinx.coroutines.flow.Flow
+import java.net.URI
+import java.util.Optional
+import java.util.concurrent.TimeUnit
+import kotlin.time.Duration.Companion.minutes
+import kotlin.time.ExperimentalTime
+import kotlin.time.Instant
+import kotlin.uuid.ExperimentalUuidApi
+import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.ExperimentalCoroutinesApi
+import kotlinx.coroutines.cancel
 import kotlinx.coroutines.flow.first
-import kotlinx.coroutines.flow.map
-import org.crdt4j.codec.ClassHistory
-import org.crdt4j.codec.Codec
-import org.crdt4j.document.Kind
-import org.crdt4j.document.MergeAs
-import org.crdt4j.document.MergeById
+import kotlinx.coroutines.flow.launchIn
+import kotlinx.coroutines.test.TestScope
+import kotlinx.coroutines.test.UnconfinedTestDispatcher
+import kotlinx.coroutines.test.runTest
 import org.crdt4j.kotlin.*
-import org.crdt4j.spaces.Space
+import org.crdt4j.kotlin.page.second.Plan as SecondPlan
+import org.crdt4j.kotlin.page.second.Task as SecondTask
+import org.crdt4j.kotlin.page.second.codec as secondCodec
+import org.crdt4j.server.SocketServer
+import org.crdt4j.spaces.SpaceEndpoint
 import org.crdt4j.spaces.Spaces
+import org.crdt4j.spaces.store.MemoryStore
+import org.crdt4j.spaces.sync.Access
 import org.crdt4j.testkit.spaces.TestServer
+import org.junit.jupiter.api.AfterEach
 import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertFalse
+import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.io.TempDir
 
-// snippet: kotlin-classes
-data class Task(
-    val title: String,
-    val done: Boolean = false,
-    val due: Instant? = null,
-    val id: UUID = UUID.randomUUID(),
-)
-
-data class Plan(
-    val name: String = "My plan",
-    @MergeAs(Kind.COUNTER) val visits: Long = 0,
-    @MergeById("id") val tasks: List<Task> = emptyList(),
-)
-// end
-
-// snippet: kotlin-documents
-suspend fun addTask(spaces: Spaces, title: String) {
-    spaces.load("plans/ann").edit {
-        document("plan").update<Plan> { it.copy(tasks = it.tasks + Task(title)) }
-    }
-}
-
-fun openTasks(space: Space): Flow<List<Task>> =
-    space.document("plan").watch<Plan>().map { plan -> plan?.tasks.orEmpty().filterNot { it.done } }
-// end
-
-// snippet: kotlin-values
-data class Product(val name: String, val cents: Long, val unit: String = "piece")
-
-val codec: Codec = Codec.builder()
-    .register<Product>(100, ClassHistory.start("name", "cents").added("unit", "piece"))
-    .build()
-// end
-
-// snippet: kotlin-flows
-fun basket(space: Space): Flow<Set<Product>> = space.set<Product>("basket").snapshots()
-
-fun total(space: Space): Flow<Long> = space.watch {
-    set<Product>("basket").sumOf { it.cents } - counter("discount").value()
-}
-
-fun hasUnsent(space: Space): Flow<Boolean> = space.statuses().map { it.hasUnsent() }
-// end
-
-/** Runs the code of the page "Kotlin", and checks that the page shows it. */
+/** Runs the code of the page "Kotlin" with files and a server on a socket, and checks that the page shows it. */
 @Tag("slow")
 class PageTest {
-    @Test
-    fun aTaskReachesAnotherClient() = patiently {
-        TestServer.start().use { server ->
-            addTask(server.client("ann").spaces(), "Buy milk")
-            val tasks = openTasks(server.client("bob").space("plans/ann")).first { it.isNotEmpty() }
+    @TempDir
+    lateinit var folder: File
 
-            assertEquals(listOf("Buy milk"), tasks.map { it.title })
-        }
+    private val opened = ArrayDeque<AutoCloseable>()
+    private val data = Spaces.builder("server").store(MemoryStore()).open().closedLater()
+    private val endpoint = SpaceEndpoint
+        .builder<String>(data, { token, _ -> Optional.of(token).filter { it != EXPIRED } }, { _, _ -> Access.WRITE })
+        .build()
+        .closedLater()
+    private val server = SocketServer.builder().port(0).endpoint("/spaces", endpoint).start().closedLater()
+    private val address = URI("ws://127.0.0.1:${server.port()}/spaces")
+
+    private fun <T : AutoCloseable> T.closedLater() = also(opened::addFirst)
+
+    @AfterEach
+    fun close() = opened.forEach { it.close() }
+
+    private fun phoneOf(user: String, token: String = user) = logIn(user, folder.resolve(user), address) { token }.closedLater()
+
+    private fun withScreens(test: suspend TestScope.() -> Unit) = runTest(timeout = 3.minutes, testBody = test)
+
+    @Test
+    fun twoUsersShareAList() = withScreens {
+        val (ann, bob) = listOf("ann", "bob").map { TodoModel(phoneOf(it).space("home"), backgroundScope) }
+        ann.add("Buy milk")
+        ann.add("Call the roofer")
+        val (milk, roofer) = bob.state.first { it.tasks.size == 2 }.tasks
+
+        ann.setTitle(milk.id, "Buy oat milk")
+        bob.setDone(milk.id, true)
+        bob.remove(roofer.id)
+
+        val expected = TodoState(listOf(milk.copy(title = "Buy oat milk", done = true)), "All sent")
+        listOf(ann, bob).forEach { model -> model.state.first { it == expected } }
+    }
+
+    @Test
+    fun whatIsTypedOfflineOutlivesTheScreenAndTheApp_andIsSentAtTheLogout() = withScreens {
+        val offline = phoneOf("ann", EXPIRED)
+        val screen = CoroutineScope(UnconfinedTestDispatcher(testScheduler))
+        val model = TodoModel(offline.space("home"), screen)
+        model.state.launchIn(screen)
+        model.add("")
+        val task = model.state.first { it.tasks.isNotEmpty() && it.status == "Please log in" }.tasks.single()
+        val title = "Check the roof before the winter"
+        for (length in 1..title.length) model.setTitle(task.id, title.take(length))
+        screen.cancel()
+        offline.close()
+
+        logOut(phoneOf("ann"), folder.resolve("ann"))
+
+        assertEquals(listOf(task.copy(title = title)), data.space("home").document("plan").read<Plan>().tasks)
+        assertFalse(folder.resolve("ann").exists())
+    }
+
+    @Test
+    fun aTaskIsTicked_andThePlanRenamed() = withScreens {
+        val space = spacesOf("ann", folder).open().closedLater().space("home")
+        val tasks = listOf(Task("Roof"), Task("Door", due = Due.At(Instant.parse("2026-03-01T12:00:00Z"))))
+        space.edit { document("plan").write(Plan(tasks = tasks)) }
+
+        tick(space, tasks[0].id)
+        rename(space, "House")
+
+        assertEquals(tasks.drop(1), openTasks(space).first())
+        assertEquals("House", space.document("plan").read<Plan>().name)
+    }
+
+    @Test
+    fun bothVersionsWorkTogether() = withScreens {
+        val first = phoneOf("ann").space("home")
+        val second = spacesOf("bob", folder.resolve("bob")).codec(secondCodec).server(address) { "bob" }.open().closedLater().space("home")
+        val roof = Task("Roof")
+        first.editAndSync { document("plan").write(Plan(tasks = listOf(roof))) }
+        second.awaitSynced()
+        val items = second.document("plan").items(SecondPlan::tasks, SecondTask::id)
+        assertEquals(SecondTask("Roof", id = roof.id), items.find(roof.id))
+
+        second.editAndSync { items.update(roof.id) { it.copy(summary = "New roof", priority = 1) } }
+        openTasks(first).first { it.single().title == "New roof" }
+        tick(first, roof.id)
+        first.awaitSynced()
+        second.awaitSynced()
+
+        assertEquals(SecondTask("New roof", done = true, id = roof.id, priority = 1), items.find(roof.id))
     }
 
     @Test
@@ -88,24 +138,43 @@ class PageTest {
 
             assertEquals(setOf(Product("tea", 300)), basket(space).first())
             assertEquals(250, total(space).first())
-            hasUnsent(space).first { !it }
         }
     }
 
     @Test
+    fun theProgramPrintsWhatItSays_andEnds() {
+        val output = folder.resolve("output")
+        val java = File(System.getProperty("java.home"), "bin/java").path
+        val program = ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "org.crdt4j.kotlin.page.program.TodoKt")
+            .apply { environment()["CLASSPATH"] = System.getProperty("java.class.path") }
+            .redirectOutput(output)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start()
+        opened.addFirst(AutoCloseable { program.destroyForcibly() })
+
+        assertTrue(program.waitFor(3, TimeUnit.MINUTES))
+        assertEquals(all("// prints (.*)", SOURCES.resolve("Todo.kt").readText()), output.readLines())
+    }
+
+    @Test
     fun thePageShowsTheseSnippetsAndNoOtherKotlin() {
-        val source = File("src/test/kotlin/org/crdt4j/kotlin/page/PageTest.kt").readText()
+        val snippets = SOURCES.walk().filter { it.isFile }.flatMap { all("(?ms)^// snippet: [\\w-]+\n(.*?)^// end", it.readText()) }
         val page = File("../../docs/integrations/kotlin.md").readText()
 
-        assertEquals(all("(?ms)^// snippet: [\\w-]+\n(.*?)^// end", source), all("(?ms)^```kotlin\n(.*?)^```", page))
+        assertEquals(snippets.sorted().toList(), all("(?ms)^```kotlin\n(.*?)^```", page).sorted())
     }
 
     @Test
     fun everyPublicFunctionHasAComment() {
         val files = File("src/main/kotlin").walk().filter { it.isFile }
 
-        assertEquals(emptyList<String>(), files.flatMap { all("(?<!\\*/)\n(public .*)", it.readText()) }.toList())
+        assertEquals(emptyList<String>(), files.flatMap { all("(?<!\\*/)\n *(public .*)", it.readText()) }.toList())
     }
 
     private fun all(pattern: String, text: String) = Regex(pattern).findAll(text).map { it.groupValues[1] }.toList()
+
+    private companion object {
+        const val EXPIRED = "expired"
+        val SOURCES = File("src/test/kotlin/org/crdt4j/kotlin/page")
+    }
 }

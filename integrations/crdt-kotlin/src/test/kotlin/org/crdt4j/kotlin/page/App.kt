@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+@file:OptIn(ExperimentalTime::class, ExperimentalUuidApi::class)
+
+package org.crdt4j.kotlin.page
+
+import java.io.File
+import java.net.URI
+import kotlin.time.Duration
+import kotlin.time.Duration.Companion.minutes
+import kotlin.time.Duration.Companion.seconds
+import kotlin.time.ExperimentalTime
+import kotlin.time.Instant
+import kotlin.uuid.ExperimentalUuidApi
+import kotlin.uuid.Uuid
+import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.SharingStarted
+import kotlinx.coroutines.flow.StateFlow
+import kotlinx.coroutines.flow.combine
+import kotlinx.coroutines.flow.map
+import kotlinx.coroutines.flow.stateIn
+import kotlinx.coroutines.withContext
+import org.crdt4j.codec.ClassHistory
+import org.crdt4j.codec.Codec
+import org.crdt4j.document.Kind
+import org.crdt4j.document.MergeAs
+import org.crdt4j.document.MergeById
+import org.crdt4j.jdbc.JdbcStore
+import org.crdt4j.kotlin.*
+import org.crdt4j.spaces.Space
+import org.crdt4j.spaces.Spaces
+import org.crdt4j.spaces.SpacesBuilder
+import org.crdt4j.spaces.sync.SyncReason
+import org.crdt4j.spaces.sync.SyncReport
+
+// snippet: kotlin-model
+data class Plan(
+    val name: String = "My plan",
+    @MergeById("id") val tasks: List<Task> = emptyList(),
+)
+
+data class Task(
+    val title: String,
+    val done: Boolean = false,
+    @MergeAs(Kind.TEXT) val notes: String = "",
+    val due: Due = Due.Never,
+    val id: Uuid = Uuid.random(),
+)
+
+sealed interface Due {
+    data object Never : Due
+    data class At(val time: Instant, val warning: Duration = 10.minutes) : Due
+}
+// end
+
+// snippet: kotlin-open
+fun spacesOf(user: String, folder: File): SpacesBuilder {
+    folder.mkdirs()
+    return Spaces.builder("phone").user(user).store(JdbcStore.file(folder.toPath().resolve("spaces.db")))
+}
+// end
+
+// snippet: kotlin-connect
+fun logIn(user: String, folder: File, server: URI, token: () -> String): Spaces =
+    spacesOf(user, folder).server(server, token).open()
+// end
+
+// snippet: kotlin-watch
+fun openTasks(space: Space): Flow<List<Task>> =
+    space.document("plan").watch<Plan>().map { plan -> plan?.tasks.orEmpty().filterNot { it.done } }
+// end
+
+// snippet: kotlin-edit
+fun tick(space: Space, id: Uuid) = space.submit {
+    document("plan").items(Plan::tasks, Task::id).update(id) { it.copy(done = true) }
+}
+
+suspend fun rename(space: Space, name: String) = space.edit {
+    document("plan").update<Plan> { it.copy(name = name) }
+}
+// end
+
+// snippet: kotlin-status
+fun statusOf(report: SyncReport): String = when {
+    report.hasReason(SyncReason.Kind.LOGIN_NEEDED) -> "Please log in"
+    report.setAside() > 0 -> "Some changes could not be sent"
+    report.status().hasUnsent() -> "Not sent yet"
+    !report.hasSynced() -> "Loading"
+    else -> "All sent"
+}
+// end
+
+// snippet: kotlin-holder
+data class TodoState(val tasks: List<Task> = emptyList(), val status: String = "Loading")
+
+class TodoModel(private val space: Space, scope: CoroutineScope) {
+    private val plan = space.document("plan")
+    private val tasks = plan.items(Plan::tasks, Task::id)
+
+    val state: StateFlow<TodoState> =
+        combine(plan.watch<Plan>(), space.reports()) { plan, report ->
+            TodoState(plan?.tasks.orEmpty(), statusOf(report))
+        }.stateIn(scope, SharingStarted.WhileSubscribed(5_000), TodoState())
+
+    fun add(title: String) = space.submit { tasks.add(Task(title)) }
+
+    fun setTitle(id: Uuid, title: String) = space.submit { tasks.update(id) { it.copy(title = title) } }
+
+    fun setDone(id: Uuid, done: Boolean) = space.submit { tasks.update(id) { it.copy(done = done) } }
+
+    fun remove(id: Uuid) = space.submit { tasks.remove(id) }
+}
+// end
+
+// snippet: kotlin-log-out
+suspend fun logOut(spaces: Spaces, folder: File) {
+    spaces.sendAll(30.seconds) // throws a SyncException if changes stay unsent
+    withContext(Dispatchers.IO) {
+        spaces.close()
+        folder.deleteRecursively()
+    }
+}
+// end
+
+// snippet: kotlin-values
+data class Product(val name: String, val cents: Long, val unit: String = "piece")
+
+val codec: Codec = Codec.builder()
+    .register<Product>(100, ClassHistory.start("name", "cents").added("unit", "piece"))
+    .build()
+
+fun basket(space: Space): Flow<Set<Product>> = space.set<Product>("basket").snapshots()
+
+fun total(space: Space): Flow<Long> = space.watch {
+    set<Product>("basket").sumOf { it.cents } - counter("discount").value()
+}
+// end
