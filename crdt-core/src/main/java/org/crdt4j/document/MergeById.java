@@ -33,6 +33,6 @@ import java.lang.annotation.Target;
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD}) // Kotlin puts it on the field
 public @interface MergeById {
 
-    /** {@return the name of the item's component that is its id: a string, an integer, a {@code UUID} or a {@code LocalDate}} */
+    /** {@return the name of the item's component that is its id: a string, an integer, a {@code UUID}, a {@code LocalDate}, an {@code Instant} or a {@code Duration}} */
     String value();
 }

@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  * record Cart(@MergeByKey(MapKind.QUANTITIES) Map<String, Integer> items, @MergeByKey Map<String, String> notes) {}
  * }</pre>
  *
- * <p>The keys are strings, integers, enums, {@code UUID}s or {@code LocalDate}s, and the map is read in their order. It is stored as a {@link
+ * <p>The keys are strings, integers, enums, {@code UUID}s, {@code LocalDate}s, {@code Instant}s or {@code Duration}s, and the map is read in their order. It is stored as a {@link
  * Kind#DOCUMENT} with a field for each key, so {@code at("items", "milk").increment(1)} changes one entry without reading the others.
  */
 @Retention(RetentionPolicy.RUNTIME)

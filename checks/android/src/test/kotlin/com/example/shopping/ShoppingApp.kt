@@ -6,6 +6,7 @@ import com.example.shopping.model.Item
 import java.net.URI
 import org.crdt4j.android.AndroidStore
 import org.crdt4j.android.AppSpaces
+import org.crdt4j.android.NetworkChanges
 import org.crdt4j.android.OkHttpNetwork
 import org.crdt4j.codec.Codec
 import org.crdt4j.kotlin.register
@@ -28,6 +29,11 @@ class ShoppingApp : Application() {
             .server(OkHttpNetwork.to(Account.server), Account::token)
             .store(AndroidStore.file(getDatabasePath("spaces.db")))
             .open()
+    }
+
+    override fun onCreate() {
+        super.onCreate()
+        NetworkChanges.reconnect(this, spaces)
     }
 }
 // end

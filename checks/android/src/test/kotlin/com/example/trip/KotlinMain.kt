@@ -3,6 +3,7 @@ package com.example.trip
 
 import com.example.trip.model.Address
 import com.example.trip.model.Item
+import com.example.trip.model.Ride
 import java.net.URI
 import kotlin.system.exitProcess
 import kotlin.time.Duration.Companion.minutes
@@ -16,6 +17,7 @@ import org.crdt4j.codec.Codec
 import org.crdt4j.kotlin.editAndSync
 import org.crdt4j.kotlin.register
 import org.crdt4j.kotlin.snapshots
+import org.crdt4j.kotlin.update
 import org.crdt4j.kotlin.write
 import org.crdt4j.spaces.Spaces
 import org.crdt4j.spaces.store.MemoryStore
@@ -46,6 +48,7 @@ object KotlinMain {
             space.editAndSync {
                 items.add(Item("bread"))
                 document("address").write(Address(city = "York"))
+                document("ride").update<Ride> { it.next() }
             }
         }
     }

@@ -3,6 +3,7 @@ package com.example.trip
 
 import com.example.trip.model.Address
 import com.example.trip.model.Item
+import com.example.trip.model.Ride
 import java.net.URI
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
@@ -11,6 +12,7 @@ import kotlin.system.exitProcess
 import org.crdt4j.android.AppSpaces
 import org.crdt4j.android.OkHttpNetwork
 import org.crdt4j.codec.Codec
+import org.crdt4j.kotlin.update
 import org.crdt4j.kotlin.write
 import org.crdt4j.spaces.Spaces
 import org.crdt4j.spaces.store.MemoryStore
@@ -49,6 +51,7 @@ object ShrunkMain {
             println(items.snapshot())
             items.add(Item("bread"))
             space.document("address").write(Address(city = "York"))
+            space.document("ride").update<Ride> { it.next() }
         }
         app.sendAll(Duration.ofMinutes(3)).get()
     }

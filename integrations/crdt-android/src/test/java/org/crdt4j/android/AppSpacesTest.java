@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Line;
+import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -84,6 +85,22 @@ final class AppSpacesTest {
             assertFalse(app.whenClosed().isDone());
         }
         assertEquals(1, openings.size());
+    }
+
+    @Test
+    void job_sendsTheEditsThatAScreenHasLeftInTheQueue() {
+        CompletableFuture<Void> slow = new CompletableFuture<>();
+        CompletableFuture<Void> sent;
+        try (OpenSpace open = app.open("list")) {
+            Space list = done(open.space());
+            list.enqueue(() -> done(slow));
+            list.enqueue(() -> list.counter("n").increment());
+            sent = app.sendAll(LONG);
+            done(list.sync().synced());
+        }
+        slow.complete(null);
+        done(sent);
+        assertEquals(1, server.space("list").counter("n").value());
     }
 
     @Test

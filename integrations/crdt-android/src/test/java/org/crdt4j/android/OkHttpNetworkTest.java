@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import okhttp3.OkHttpClient;
 import org.crdt4j.server.SocketServer;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
@@ -97,6 +99,24 @@ final class OkHttpNetworkTest {
             connection.close(1000, "");
             done(atServer.closed);
             done(atClient.closed);
+        }
+    }
+
+    @Test
+    void uploadThatBlocksForLongerThanOkHttpsTimeouts_arrives() {
+        OkHttpClient impatient = new OkHttpClient.Builder()
+                .writeTimeout(Duration.ofMillis(1))
+                .pingInterval(Duration.ofMillis(1))
+                .build();
+        try (SocketServer server = plainServer()) {
+            URI address = URI.create("ws://127.0.0.1:" + server.port() + "/spaces");
+            SocketConnection connection = done(OkHttpNetwork.to(address, impatient).connect("ann", atClient));
+            List<Integer> sizes = List.of(1, 15 << 20, 15 << 20);
+            sizes.forEach(size -> connection.send(noise(size))); // the server reads nothing meanwhile
+            atServer.reading.complete(null);
+            until(() -> atServer.sizes.size() == sizes.size() || atClient.closed.isDone());
+            assertEquals(sizes, atServer.sizes);
+            connection.close(1000, "");
         }
     }
 

@@ -9,10 +9,13 @@ import com.example.trip.Model;
 import com.example.trip.Model.Profile;
 import com.example.trip.Scenario;
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.codec.Codec;
@@ -85,10 +88,24 @@ public final class Server implements AutoCloseable {
         });
     }
 
+    private sealed interface Fare {}
+
+    private record Free() implements Fare {}
+
+    private record Paid(String seat, int cents) implements Fare {}
+
+    private record Stop(String first, int second) {}
+
+    private record Ride(UUID id, Instant start, Duration length, Fare fare, List<Integer> cars, Stop stop) {}
+
     /** Runs the app that is written in Kotlin, whose data classes have the components of the server's records; returns its output. */
     String checkKotlin(Callable<String> app) throws Exception {
         Space space = spaces.space("kotlin");
-        space.movableList("items").add(Scenario.TEA);
+        UUID id = new UUID(-1, 2);
+        space.update(all -> {
+            all.movableList("items").add(Scenario.TEA);
+            all.document("ride").write(new Ride(id, Instant.EPOCH, Duration.ofMinutes(5), new Free(), List.of(1, 4), new Stop("York", 2)));
+        });
         String output = app.call();
         assertTrue(output, output.contains("Item(title=tea, note=from the server, amount=3, urgency=LATER)"));
         assertEquals(
@@ -97,6 +114,9 @@ public final class Server implements AutoCloseable {
         assertEquals(
                 new Model.Address("High Street", "York"),
                 space.document("address").read(Model.Address.class));
+        assertEquals(
+                new Ride(id, Instant.ofEpochSecond(300), Duration.ofMinutes(6), new Paid("Free York", 4), List.of(1, 4), new Stop("York", 2)),
+                space.document("ride").read(Ride.class));
         return output;
     }
 

@@ -1,8 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
+@file:OptIn(ExperimentalTime::class, ExperimentalUuidApi::class)
+
 package com.example.trip.model
 
 import com.example.trip.Model.Urgency
+import kotlin.time.Duration
+import kotlin.time.Duration.Companion.minutes
+import kotlin.time.ExperimentalTime
+import kotlin.time.Instant
+import kotlin.uuid.ExperimentalUuidApi
+import kotlin.uuid.Uuid
 
 data class Item(val title: String, val note: String = "", val amount: Int = 1, val urgency: Urgency = Urgency.TODAY)
 
 data class Address(val street: String = "High Street", val city: String = "")
+
+@JvmInline
+value class Seat(val name: String) {
+    init {
+        require(name.isNotEmpty())
+    }
+}
+
+sealed interface Fare {
+    data object Free : Fare
+
+    data class Paid(val seat: Seat, val cents: Int) : Fare
+}
+
+data class Ride(val id: Uuid, val start: Instant, val length: Duration, val fare: Fare, val cars: IntRange, val stop: Pair<String, Int>) {
+    /** Returns a ride that depends on all parts of this one. */
+    fun next() = copy(start = start + length, length = length + 1.minutes, fare = Fare.Paid(Seat("$fare ${stop.first}"), cars.last))
+}
