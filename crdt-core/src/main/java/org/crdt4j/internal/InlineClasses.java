@@ -67,7 +67,7 @@ public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOper
     private static @Nullable Method unboxOf(Class<?> type) {
         try {
             return type.getDeclaredMethod("unbox-impl");
-        } catch (NoSuchMethodException otherClass) {
+        } catch (NoSuchMethodException | LinkageError otherClass) { // its methods may name classes of a library that is absent
             return null;
         }
     }

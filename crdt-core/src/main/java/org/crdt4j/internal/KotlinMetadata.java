@@ -124,7 +124,7 @@ record KotlinMetadata(List<Parameter> parameters, boolean isObject) {
     private static @Nullable Class<?> find(String name, Class<?> user) {
         try {
             return name.isEmpty() ? null : Class.forName(name, false, user.getClassLoader());
-        } catch (ClassNotFoundException onlyInKotlin) { // such as kotlin.Function1
+        } catch (ClassNotFoundException | LinkageError onlyInKotlin) { // such as kotlin.Function1
             return null;
         }
     }

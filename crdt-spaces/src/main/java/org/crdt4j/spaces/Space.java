@@ -96,6 +96,16 @@ public final class Space extends RoutedObjects {
         return engine.edits.isCurrent(name) && !Caller.isInsideASpace();
     }
 
+    /** {@return whether this space is in memory, so that using it now would not read the store} At a client, this counts as a use. */
+    @InternalApi
+    public boolean isInMemory() {
+        if (engine.client != null) {
+            engine.client.use(name);
+        }
+        LoadedSpace loaded = engine.spaces.cache.peek(name);
+        return loaded != null && !loaded.isStale();
+    }
+
     @InternalApi
     @Override
     public Subscription onClose(Runnable listener) {

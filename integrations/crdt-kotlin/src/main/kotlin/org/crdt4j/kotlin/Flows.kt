@@ -7,10 +7,10 @@ import kotlin.reflect.KClass
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.channels.Channel
 import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.StateFlow
 import kotlinx.coroutines.flow.channelFlow
 import kotlinx.coroutines.flow.conflate
 import kotlinx.coroutines.flow.distinctUntilChanged
-import kotlinx.coroutines.flow.emptyFlow
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.flowOn
 import kotlinx.coroutines.launch
@@ -104,12 +104,13 @@ public fun Spaces.watchSetAside(): Flow<List<SetAsideWork>> =
 /**
  * Returns a flow of the other clients in this space. They see this client for as long as a flow of this function is collected.
  *
- * @param states what the others see of this client, such as the row of its cursor; see [Presence.set]. The latest one applies
+ * @param state what the others see of this client, such as the row of its cursor; see [Presence.set]. Without it, they see what another
+ *   flow has set, or an empty map
  */
-public fun Space.watchPresence(states: Flow<Map<String, String>> = emptyFlow()): Flow<List<Presence.Peer>> =
+public fun Space.watchPresence(state: StateFlow<Map<String, String>>? = null): Flow<List<Presence.Peer>> =
     channelFlow {
-        SharedPresence(this@watchPresence).use { shared ->
-            val setting = launch { states.collect(shared.presence::set) }
+        SharedPresence(this@watchPresence, state?.value).use { shared ->
+            val setting = launch { state?.collect(shared::set) }
             latest<List<Presence.Peer>>(::onClose) { listener -> shared.presence.onChange { listener(it) } }.collect(::send)
             setting.cancel()
         }
@@ -171,17 +172,35 @@ private suspend fun <T> listen(
     }
 }
 
-/* A client has one presence in a space. It stays until its last flow has ended, so that a new screen can overlap the old one. */
-private class SharedPresence(space: Space) : AutoCloseable {
-    val presence: Presence = synchronized(flows) {
-        space.sync().showPresence(emptyMap()).also { flows[it] = (flows[it] ?: 0) + 1 }
+/** One use of a client's presence in a space. The presence stays until its last use has ended, so a new screen can overlap the old one. */
+private class SharedPresence(space: Space, first: Map<String, String>?) : AutoCloseable {
+    private class Uses(var count: Int = 0, var state: Map<String, String> = emptyMap())
+
+    val presence: Presence
+    private val uses: Uses
+
+    init {
+        synchronized(all) {
+            presence = space.sync().showPresence(first.orEmpty())
+            uses = all.getOrPut(presence, ::Uses)
+            uses.count++
+            set(first ?: uses.state)
+        }
     }
 
-    override fun close() = synchronized(flows) {
-        if (flows.compute(presence) { _, count -> count?.minus(1)?.takeIf { it > 0 } } == null) presence.close()
+    fun set(state: Map<String, String>) = synchronized(all) {
+        presence.set(state)
+        uses.state = state
+    }
+
+    override fun close() = synchronized(all) {
+        if (--uses.count == 0) {
+            all.remove(presence)
+            presence.close()
+        }
     }
 
     private companion object {
-        val flows = IdentityHashMap<Presence, Int>()
+        val all = IdentityHashMap<Presence, Uses>()
     }
 }

@@ -19,13 +19,13 @@ import org.crdt4j.spaces.Spaces
  * Returns a space after it has been read from the store on [Dispatchers.IO]. It stays in memory while one of its flows is collected.
  * Otherwise it is unloaded after some time, and its next use reads the store again.
  *
- * Flows and edits load a space themselves, so they can use [Spaces.space]. Do not call this before each edit: it suspends, so coroutines
- * can overtake each other or be cancelled before they have called the edit.
+ * Flows and edits load a space themselves, so use [Spaces.space] for them. This function suspends unless the space is in memory, and
+ * coroutines can then overtake each other or be cancelled before they have called their edit.
  *
  * @throws org.crdt4j.spaces.store.StoreException if the store does not answer
  */
 public suspend fun Spaces.load(name: String): Space =
-    withContext(Dispatchers.IO) { space(name).also { it.names("", "", 1) } }
+    space(name).also { if (!it.isInMemory) withContext(Dispatchers.IO) { it.names("", "", 1) } }
 
 /**
  * Makes changes on a thread of the library, and returns their result when the store of this process has them; see [Space.confirm].
@@ -73,7 +73,12 @@ public suspend fun <R> Space.editAndSync(changes: Space.() -> R): R = edited({ s
  * @throws org.crdt4j.spaces.sync.SyncException as [editAndSync] does
  */
 public suspend fun Space.awaitSynced() {
-    edited({ it.run(); sync().synced() }) {}
+    if (!isInEnqueuedEdit) {
+        val turn = CompletableFuture<Unit>()
+        enqueueOrFail({ turn.complete(Unit) }) { turn.complete(Unit) }
+        turn.await()
+    }
+    awaiting { sync().synced() }
 }
 
 /**

@@ -52,6 +52,17 @@ class EditsTest {
     }
 
     @Test
+    fun loadingASpaceThatIsInMemoryKeepsTheOrder() = patiently {
+        open().use { spaces ->
+            spaces.load("notes")
+            repeat(100) { call ->
+                launch(start = CoroutineStart.UNDISPATCHED) { spaces.load("notes").edit { list<Int>("calls").add(call) } }.cancelAndJoin()
+            }
+        }
+        assertEquals((0..<100).toList(), stored())
+    }
+
+    @Test
     fun cancellingEndsOnlyTheWait_andASlowEditDelaysOnlyItsSpace() = patiently {
         val slow = CountDownLatch(1)
         open().use { spaces ->

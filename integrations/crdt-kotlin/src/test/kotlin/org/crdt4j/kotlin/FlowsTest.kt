@@ -105,6 +105,7 @@ class FlowsTest {
             seenByBob.first { it == listOf("ann" to "1") }
 
             assertEquals(listOf("bob"), ann.watchPresence().first { it.isNotEmpty() }.map { it.user() })
+            seenByBob.first { it == listOf("ann" to "1") }
             row.value = mapOf("row" to "2")
             seenByBob.first { it == listOf("ann" to "2") }
             screen.cancel()

@@ -213,6 +213,17 @@ class TypesTest {
         }
     }
 
+    data class Total(@MergeAs(Kind.COUNTER) val time: Duration = Duration.ZERO)
+
+    @Test
+    fun aCounterOfDurationsAddsUp() {
+        dublin.doc.write(Total(2.minutes))
+        madrid.doc.write(Total(30.seconds))
+        exchange(dublin, madrid)
+
+        assertEquals(Total(150.seconds), dublin.doc.read<Total>())
+    }
+
     data class Grown(val name: String, val pause: Duration, val since: Instant)
 
     data class Named(val name: String)
