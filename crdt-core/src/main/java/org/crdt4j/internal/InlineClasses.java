@@ -67,7 +67,8 @@ public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOper
     private static @Nullable Method unboxOf(Class<?> type) {
         try {
             return type.getDeclaredMethod("unbox-impl");
-        } catch (NoSuchMethodException | LinkageError otherClass) { // its methods may name classes of a library that is absent
+        } catch (NoSuchMethodException
+                | LinkageError otherClass) { // its methods may name classes of a library that is absent
             return null;
         }
     }

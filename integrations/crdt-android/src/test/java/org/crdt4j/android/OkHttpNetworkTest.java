@@ -110,7 +110,8 @@ final class OkHttpNetworkTest {
                 .build();
         try (SocketServer server = plainServer()) {
             URI address = URI.create("ws://127.0.0.1:" + server.port() + "/spaces");
-            SocketConnection connection = done(OkHttpNetwork.to(address, impatient).connect("ann", atClient));
+            SocketConnection connection =
+                    done(OkHttpNetwork.to(address, impatient).connect("ann", atClient));
             List<Integer> sizes = List.of(1, 15 << 20, 15 << 20);
             sizes.forEach(size -> connection.send(noise(size))); // the server reads nothing meanwhile
             atServer.reading.complete(null);

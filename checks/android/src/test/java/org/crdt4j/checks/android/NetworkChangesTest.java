@@ -50,7 +50,10 @@ public class NetworkChangesTest {
     @Test
     public void networkThatReturns_startsAnAttempt() throws Exception {
         Application application = RuntimeEnvironment.getApplication();
-        AppSpaces app = AppSpaces.of(() -> Spaces.builder("phone").store(new MemoryStore()).server(unreachable, () -> "ann").open());
+        AppSpaces app = AppSpaces.of(() -> Spaces.builder("phone")
+                .store(new MemoryStore())
+                .server(unreachable, () -> "ann")
+                .open());
         Subscription changes = NetworkChanges.reconnect(application, app);
         broadcast(application);
         assertTrue("the broadcast has opened the spaces", app.whenClosed().isDone());
@@ -70,7 +73,8 @@ public class NetworkChangesTest {
         }
         changes.close();
         changes.close();
-        assertTrue(shadowOf(application).getRegisteredReceivers().stream().noneMatch(each -> each.intentFilter.hasAction(CHANGE)));
+        assertTrue(shadowOf(application).getRegisteredReceivers().stream()
+                .noneMatch(each -> each.intentFilter.hasAction(CHANGE)));
         app.whenClosed().get(3, TimeUnit.MINUTES);
     }
 

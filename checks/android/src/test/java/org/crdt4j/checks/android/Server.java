@@ -104,7 +104,9 @@ public final class Server implements AutoCloseable {
         UUID id = new UUID(-1, 2);
         space.update(all -> {
             all.movableList("items").add(Scenario.TEA);
-            all.document("ride").write(new Ride(id, Instant.EPOCH, Duration.ofMinutes(5), new Free(), List.of(1, 4), new Stop("York", 2)));
+            all.document("ride")
+                    .write(new Ride(
+                            id, Instant.EPOCH, Duration.ofMinutes(5), new Free(), List.of(1, 4), new Stop("York", 2)));
         });
         String output = app.call();
         assertTrue(output, output.contains("Item(title=tea, note=from the server, amount=3, urgency=LATER)"));
@@ -115,7 +117,13 @@ public final class Server implements AutoCloseable {
                 new Model.Address("High Street", "York"),
                 space.document("address").read(Model.Address.class));
         assertEquals(
-                new Ride(id, Instant.ofEpochSecond(300), Duration.ofMinutes(6), new Paid("Free York", 4), List.of(1, 4), new Stop("York", 2)),
+                new Ride(
+                        id,
+                        Instant.ofEpochSecond(300),
+                        Duration.ofMinutes(6),
+                        new Paid("Free York", 4),
+                        List.of(1, 4),
+                        new Stop("York", 2)),
                 space.document("ride").read(Ride.class));
         return output;
     }
