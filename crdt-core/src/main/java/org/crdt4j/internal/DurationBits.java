@@ -48,13 +48,11 @@ public final class DurationBits {
 
     /** Returns the number for a duration. One that is too long for nanoseconds is cut to milliseconds, or becomes infinite. */
     public static long of(Duration duration) {
-        int sign = duration.isNegative() ? -1 : 1;
+        long sign = duration.isNegative() ? -1 : 1;
         if (duration.compareTo(INFINITE) >= 0 || duration.compareTo(INFINITE.negated()) <= 0) {
-            return (sign * MAX_MILLIS << 1) + 1;
+            return 2 * sign * MAX_MILLIS + 1;
         }
         Duration length = duration.abs();
-        return length.compareTo(LONGEST_IN_NANOS) <= 0
-                ? sign * length.toNanos() << 1
-                : (sign * length.toMillis() << 1) + 1;
+        return length.compareTo(LONGEST_IN_NANOS) <= 0 ? 2 * sign * length.toNanos() : 2 * sign * length.toMillis() + 1;
     }
 }
