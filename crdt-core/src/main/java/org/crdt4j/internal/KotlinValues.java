@@ -73,7 +73,10 @@ final class KotlinValues {
                 type,
                 Instant.class,
                 value -> Instant.ofEpochSecond((Long) call(seconds, value), (Integer) call(nanos, value)),
-                stored -> call(create, companion, ((Instant) stored).getEpochSecond(), ((Instant) stored).getNano()));
+                stored -> {
+                    Instant time = (Instant) stored;
+                    return call(create, companion, time.getEpochSecond(), time.getNano());
+                });
     }
 
     private static Conversion ofUuid(Class<?> type) throws ReflectiveOperationException {
