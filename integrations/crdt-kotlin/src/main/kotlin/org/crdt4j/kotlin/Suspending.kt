@@ -3,6 +3,8 @@ package org.crdt4j.kotlin
 
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CompletionException
+import java.util.logging.Level
+import java.util.logging.Logger
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.days
 import kotlin.time.toJavaDuration
@@ -134,3 +136,9 @@ private suspend fun <T> awaiting(start: () -> CompletableFuture<T>): T = withCon
 
 /* Deadlines are counted in nanoseconds, which an infinite duration would overflow. */
 private fun Duration.finite(): java.time.Duration = coerceIn(Duration.ZERO, 36_500.days).toJavaDuration()
+
+private val LOG = Logger.getLogger("org.crdt4j.kotlin")
+
+/** Returns a receiver for the failures that no caller waits for. */
+@JvmSynthetic
+internal fun logging(message: String): (Throwable) -> Unit = { failure -> LOG.log(Level.WARNING, message, failure) }

@@ -45,10 +45,12 @@ import org.crdt4j.testkit.RecordLaws
 import org.crdt4j.testkit.spaces.TestServer
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertTrue
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.assertThrows
 
 /** Kotlin's everyday types in documents and in values. */
+@Tag("slow")
 class TypesTest {
     @JvmInline
     value class Email(val text: String) {
