@@ -69,6 +69,34 @@ record Advice(Class<?> owner, String subject) {
                         + " otherwise declare its default with @OrElse");
     }
 
+    /** Logs that the constructor of a record has refused a stored instance. */
+    void onRefusal() {
+        once(
+                "refused",
+                "cannot be built from what a document holds. Such an instance is left out where it may be absent, and is kept when the"
+                        + " rest is written. That is expected after one replica has removed it while another changed it. Call"
+                        + " hiddenParts of the document for the places and the reasons");
+    }
+
+    /** Logs that a value which could merge is stored whole, because the type of its component is not known. */
+    void onUnknownType(Object value) {
+        if (value instanceof Collection || value instanceof Map || RecordType.describes(value.getClass())) {
+            once(
+                    "type parameter",
+                    ONE_REGISTER
+                            + "the argument of its type parameter is known only if its record is a component of another one."
+                            + " Declare @MergeAs(Kind.REGISTER) if that is intended");
+        }
+    }
+
+    /** Logs that a write has taken an item of this list from another one. */
+    void onMovedItem() {
+        once(
+                "moved item",
+                "has got an item from another list. That is a removal and an addition, so a concurrent edit of the item is lost, and two"
+                        + " concurrent moves can double it: keep the items in one list, with a component that says where each belongs");
+    }
+
     /** Logs that a component is not stored under its first name. */
     void onContestedName(String storedName) {
         once(
@@ -97,6 +125,15 @@ record Advice(Class<?> owner, String subject) {
         }
         ValueForm form = values.form();
         boolean isUndeclared = merging.kind() == null && isCollection(form);
+        if (merging.kind() == null
+                && values.kind() == Kind.REGISTER
+                && form.declared() instanceof TypeArgument
+                && isKeptWhole(form)) {
+            once(
+                    "merging",
+                    ONE_REGISTER
+                            + "write its type out in place of the type parameter, or declare its kind with @MergeAs");
+        }
         Optional<String> problem = switch (values.kind()) {
             case REGISTER ->
                 isUndeclared ? Optional.of(field.entries() == null ? onRegister(form) : onValues()) : Optional.empty();
@@ -167,6 +204,13 @@ record Advice(Class<?> owner, String subject) {
         } catch (IllegalArgumentException closed) { // a record with a custom codec need not be accessible
             return List.of();
         }
+    }
+
+    /* These merge by themselves if they are written out. */
+    private static boolean isKeptWhole(ValueForm argument) {
+        return argument.type() == Set.class
+                || (argument.type() == Optional.class
+                        && RecordType.describes(ValueForm.rawClass(ValueForm.argument(argument.declared(), 0))));
     }
 
     private static boolean isCollection(ValueForm form) {

@@ -2,13 +2,15 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.GenericType;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
@@ -21,10 +23,13 @@ final class Component {
     private final Kind kind;
     private final RecordPart part;
 
-    /* a nullable type of Kotlin is treated as an Optional of that type */
+    /* a nullable type of Kotlin is treated as an Optional of that type, and so is a record that is a type argument, which may be null */
     private final boolean isNullable;
     private final boolean optional;
+    private final boolean mayBeHidden;
     private final boolean isRecord;
+    private final Class<?> type;
+    private final boolean hasUnknownType;
     private final FieldForm field;
     private final @Nullable Object orElse;
     private final RecordHistory.Entry history;
@@ -45,6 +50,7 @@ final class Component {
     Component(
             RecordType owner,
             RecordPart component,
+            Type resolved,
             @Nullable Merging given,
             @Nullable Object orElse,
             @Nullable Policy<?> nested,
@@ -53,31 +59,51 @@ final class Component {
         this.history = history;
         name = component.name();
         part = component;
-        isNullable = component.isNullable() && component.type() != Optional.class;
-        optional = isNullable || component.type() == Optional.class;
         Class<?> record = component.owner();
         advice = new Advice(record, record.getName() + "." + name);
         merging = given != null ? given : annotated(component, advice);
-        Type declared = isNullable
-                ? new GenericType(Optional.class, List.of(component.genericType()))
-                : component.genericType();
-        field = new FieldForms(advice, nested, changes).of(declared, merging);
+        boolean isDeclaredNullable = component.isNullable() && component.type() != Optional.class;
+        Type content = isRegisteredCollection(component, merging, changes) ? component.parameterType() : resolved;
+        Type declared = isDeclaredNullable ? new GenericType(Optional.class, List.of(content)) : content;
+        FieldForms forms = new FieldForms(advice, nested, changes);
+        field = forms.of(declared, merging);
+        forms.checkStorable(field);
         kind = field.kind();
+        mayBeHidden = isDeclaredNullable || component.type() == Optional.class;
+        isNullable = isDeclaredNullable || (!mayBeHidden && field.compound() instanceof FormerRegister);
+        optional = isNullable || mayBeHidden;
+        type = resolved instanceof TypeArgument && kind != Kind.REGISTER
+                ? ValueForm.rawClass(resolved)
+                : component.type();
+        hasUnknownType = resolved instanceof TypeVariable;
         isRecord = kind == Kind.DOCUMENT && RecordType.describes(field.form().type());
         this.orElse = orElse(component, orElse);
         boolean hasOwnDefault = orElse != null || component.annotation(OrElse.class) != null;
         Object ofHistory = history.whereAbsent();
         Object substitute = hasOwnDefault ? null : isNullable && ofHistory != null ? Optional.of(ofHistory) : ofHistory;
         whereAbsent = history.isEarly() ? null : usable(substitute);
-        ignoresDefault = history.isEarly() && substitute != null && !substitute.equals(this.orElse);
+        ignoresDefault = history.isEarly() && substitute != null && !Contents.areSame(substitute, this.orElse);
         boolean takesKotlinDefault =
                 !hasOwnDefault && ofHistory == null && (kind == Kind.REGISTER || (isRecord && !optional));
         kotlinDefault = component.hasDefault() && takesKotlinDefault ? new KotlinDefault(owner, component) : null;
     }
 
+    /* Release 0.4.0 could store an immutable collection of kotlinx only as a registered class, which is a register. */
+    private static boolean isRegisteredCollection(RecordPart component, Merging merging, DeclaredChanges changes) {
+        Class<?> declared = component.parameterType();
+        boolean mayBeRegister = merging.byKey() == null
+                && merging.id() == null
+                && (merging.kind() == null || merging.kind() == Kind.REGISTER);
+        return mayBeRegister
+                && component.inline() != null
+                && declared != component.type()
+                && declared.isInterface()
+                && changes.isRegistered(declared);
+    }
+
     /* If a counter, a list or a text started with content, two replicas could both write that content, and it would be there twice. */
     private @Nullable Object usable(@Nullable Object declared) {
-        if (declared == null || declared.equals(orElse)) {
+        if (declared == null || Contents.areSame(declared, orElse)) {
             return null;
         }
         if (kind == Kind.FLAG || canInitialize(declared)) {
@@ -135,7 +161,7 @@ final class Component {
     private @Nullable Object orElse(RecordPart component, @Nullable Object stated) {
         OrElse annotation = component.annotation(OrElse.class);
         if (stated == null && annotation == null) {
-            return undeclared(component);
+            return undeclared();
         }
         boolean fits = kind == Kind.REGISTER
                 && !optional
@@ -147,23 +173,23 @@ final class Component {
         return stated != null || annotation == null ? stated : field.form().parsed(annotation.value());
     }
 
-    private @Nullable Object undeclared(RecordPart component) {
+    private @Nullable Object undeclared() {
         if (optional) {
             return Optional.empty();
         }
-        if (component.type() == Set.class) {
+        if (type == Set.class) {
             return Set.of();
         }
         if (kind == Kind.TEXT || kind == Kind.RICH_TEXT) {
             return "";
         }
-        if (component.type() == List.class) {
+        if (type == List.class) {
             return List.of();
         }
-        if (component.type() == Map.class) {
+        if (type == Map.class) {
             return Map.of();
         }
-        boolean isZero = component.type().isPrimitive() || kind == Kind.COUNTER || kind == Kind.FLAG;
+        boolean isZero = type.isPrimitive() || kind == Kind.COUNTER || kind == Kind.FLAG;
         return isZero ? field.form().zero() : null;
     }
 
@@ -174,12 +200,17 @@ final class Component {
             advice.onContestedName(storedName());
         }
         Optional<Object> found = field.read(documents, history.names(), depth);
-        if (found.isPresent() && !(optional && Refused.isRemainder(found.get()))) {
+        if (found.isPresent()) {
             Object value = found.get();
             if (kind == Kind.REGISTER && field.isNull(value)) {
                 return part.type().isPrimitive() || optional ? orElse : null;
             }
             return optional && !(value instanceof Refused) ? found : value;
+        }
+        if (hasUnknownType && !FieldForm.documentsIn(documents, history.names()).isEmpty()) {
+            throw new IncompatibleTypeException(
+                    this + " is stored field by field, and cannot be read without the argument of"
+                            + " its type parameter: read the enclosing record");
         }
         if (whereAbsent != null) {
             return whereAbsent;
@@ -188,6 +219,16 @@ final class Component {
             advice.onIgnoredDefault(history.whereAbsent());
         }
         return kotlinDefault != null ? KotlinDefault.PENDING : withoutKotlinDefault(depth);
+    }
+
+    /** Returns a value that was read, or the empty value in the place of a refused record that may be absent. */
+    @Nullable
+    Object unlessHidden(@Nullable Object read) {
+        return read instanceof Refused && mayBeHidden() ? orElse : read;
+    }
+
+    boolean mayBeHidden() {
+        return mayBeHidden;
     }
 
     /** Returns what a Java record without a history reads from an absent field, which may be {@link Refused}. */
@@ -221,27 +262,51 @@ final class Component {
         return isRecord;
     }
 
-    /** Returns whether this component is null or zero only because it has neither a field nor a declared default. */
+    /** Returns whether this is a register or a nested record for whose absent field nothing is declared. */
+    boolean lacksDefault() {
+        if (whereAbsent != null || kotlinDefault != null || optional) {
+            return false;
+        }
+        return isRecord
+                || (kind == Kind.REGISTER
+                        && (orElse == null || orElse.equals(field.form().zero())));
+    }
+
+    /** Returns whether this component is null or zero only because it has neither a readable field nor a declared default. */
     boolean lacksValue(List<Document> documents) {
-        return kind == Kind.REGISTER
-                && whereAbsent == null
-                && kotlinDefault == null
-                && (orElse == null || orElse.equals(field.form().zero()))
+        return !isRecord
+                && lacksDefault()
                 && field.read(documents, history.names(), 1).isEmpty();
     }
 
-    /** Returns whether this component was read as null, although it cannot be null, because its field is absent. */
-    boolean lacksField(@Nullable Object read, List<Document> documents) {
-        if (read != null || !part.excludesNull() || field.isIn(documents, history.names())) {
-            return false;
-        }
-        if (!documents.stream().allMatch(Document::isVacant)) {
-            advice.once(
-                    "remainder",
-                    "has no value in a document, so its data class counts as absent there. That is expected after one replica has removed"
-                            + " it while another changed it. If the parameter was added or renamed, give it a default or a ClassHistory");
-        }
-        return true;
+    /** Returns whether a register is stored with a constant or a class that this version does not have. */
+    boolean isUnknownIn(List<Document> documents) {
+        return lacksValue(documents) && hasContentIn(documents);
+    }
+
+    boolean hasContentIn(List<Document> documents) {
+        return field.isIn(documents, history.names()) && !field.isEmptyIn(documents, history.names());
+    }
+
+    /** Returns whether this is a register whose field no write of the record removes. */
+    private boolean isNeverCleared() {
+        return isPlainRegister() && (orElse != null || part.excludesNull());
+    }
+
+    /** Returns whether an empty field of this component is read like an absent one, by every version of its record. */
+    boolean mayHaveEmptyField() {
+        return history.names().size() == 1
+                && !(field.compound() instanceof FormerRegister)
+                && (kind == Kind.REGISTER || (whereAbsent == null && !optional));
+    }
+
+    /** Returns whether a write of the record can remove the field. */
+    boolean mayBeCleared() {
+        return kind == Kind.REGISTER ? !isNeverCleared() : optional || kind == Kind.MULTI_VALUE;
+    }
+
+    boolean excludesNull() {
+        return part.excludesNull();
     }
 
     static boolean isEmpty(Object value) {
@@ -260,6 +325,7 @@ final class Component {
             Document root,
             List<List<String>> paths,
             boolean usesEarlyNames,
+            Presence presence,
             @Nullable Object before,
             Object record,
             List<Runnable> edits) {
@@ -274,15 +340,13 @@ final class Component {
             advice.onMerging(field, merging);
             isAdvised = true;
         }
-        boolean mayNeedDefaults = kotlinDefault != null
-                || (isRecord && !optional && !RecordType.isRecord(field.form().type()));
-        if (mayNeedDefaults
-                && after != null
-                && places.stream().noneMatch(place -> place.has(kind))
-                && writesDefaults(places, before, after, record, edits)) {
+        if (hasUnknownType && merging.kind() == null && after != null) {
+            advice.onUnknownType(after);
+        }
+        if (after != null && isUnwritten(places) && writesDefaults(places, before, after, record, edits)) {
             return;
         }
-        if (Objects.deepEquals(before, after)) {
+        if (Contents.areSame(before, after)) {
             return;
         }
         if (kind == Kind.REGISTER
@@ -291,12 +355,16 @@ final class Component {
             edits.add(() -> places.get(0).assign(FieldForm.NULL));
             return;
         }
+        if (content(after) == null && paths.get(0).isEmpty() && presence.dependsOn(this, root, record)) {
+            edits.add(() -> places.get(0).clearRegister());
+            return;
+        }
         if (whereAbsent != null && kind != Kind.REGISTER && places.stream().noneMatch(place -> place.has(kind))) {
             edits.add(() -> places.get(0).touch(kind));
             field.initialize(places.get(0), whereAbsent, edits);
         }
         Object added = optional && content(before) == null ? content(after) : null;
-        if (added != null && field.replacesRemainder(places, added, edits)) {
+        if (added != null && field.replacesHidden(places, added, edits)) {
             return;
         }
         if (kind == Kind.REGISTER && history.earlyName() != null) {
@@ -315,25 +383,35 @@ final class Component {
         return kotlinDefault != null && !kotlinDefault.isEqualTo(argumentOf(withoutKotlinDefault(depth)), record);
     }
 
-    /** Adds the edits that an absent field needs because of a {@link KotlinDefault}, and returns whether they are all that it needs. */
+    /* Only registers and nested records have defaults that another version of the record can change. */
+    private boolean isUnwritten(List<Place> places) {
+        if (kind == Kind.REGISTER) {
+            return places.stream().allMatch(place -> place.storedValue() == null);
+        }
+        return isRecord && !optional && !field.isAt(places);
+    }
+
+    /** Adds the edits that store the defaults of an absent field as initial values, and returns whether they are all that it needs. */
     private boolean writesDefaults(
             List<Place> places, @Nullable Object before, Object after, Object record, List<Runnable> edits) {
         Place place = places.get(0);
-        boolean isUnchanged = Objects.deepEquals(before, after);
+        boolean isUnchanged = Contents.areSame(before, after);
         if (kind == Kind.REGISTER) {
-            if (isUnchanged && hasOtherKotlinDefault(record, 0)) {
-                Object content = content(after);
-                Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
-                place.document().admit(stored);
-                edits.add(() -> place.assignInitial(stored));
+            if (isUnchanged) {
+                writeDefault(places, after, record, edits);
             }
             return isUnchanged;
         }
         if (whereAbsent != null) {
-            return false;
+            if (isUnchanged && Contents.areSame(after, whereAbsent)) {
+                int first = edits.size();
+                field.initialize(place, whereAbsent, edits);
+                DefaultEdit.markAll(edits, first);
+            }
+            return isUnchanged;
         }
         if (!hasOtherKotlinDefault(record, place.names().size())) {
-            field.document(places, before, after, edits); // the nested class may have defaults of its own
+            field.document(places, before, after, edits);
         } else if (before == null || before instanceof Refused || !canInitialize(before)) {
             field.document(places, null, after, edits);
         } else {
@@ -343,9 +421,35 @@ final class Component {
         return true;
     }
 
+    /* Any other unchanged value is that of an older copy, whose field has been removed since. Releases up to 0.3.0 cannot read a stored null. */
+    private void writeDefault(List<Place> places, Object value, Object record, List<Runnable> edits) {
+        Object content = content(value);
+        boolean isDefault = content != null && Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse);
+        boolean hasOtherKind =
+                places.stream().flatMap(place -> place.kinds().stream()).anyMatch(any -> any != kind);
+        boolean mayBeComputed = hasOtherKotlinDefault(record, 0); // the next read could then give another value
+        if ((isDefault && !hasOtherKind) || mayBeComputed) {
+            Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
+            places.get(0).document().admit(stored);
+            Runnable edit = () -> Copies.assignInitial(places.get(0), history.earlyName(), stored);
+            edits.add(mayBeComputed ? edit : new DefaultEdit(edit));
+        }
+    }
+
+    /** Returns whether a value may have been read from an absent field. */
+    boolean mayBeDefault(@Nullable Object value) {
+        if (kotlinDefault != null) {
+            return true;
+        }
+        if (whereAbsent == null && isRecord && !optional) {
+            return value != null && nested().hasOnlyDefaults(value);
+        }
+        return Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse);
+    }
+
     /** Returns whether {@link #initialize} writes all of a value. */
     boolean canInitialize(@Nullable Object value) {
-        if (value == null || Objects.equals(value, orElse)) {
+        if (value == null || Contents.areSame(value, orElse)) {
             return orElse == null ? kind == Kind.REGISTER : value != null;
         }
         return kind == Kind.REGISTER

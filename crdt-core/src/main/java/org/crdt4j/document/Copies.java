@@ -3,6 +3,7 @@ package org.crdt4j.document;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,16 @@ final class Copies {
         return field.name().startsWith(NOTE);
     }
 
+    /** Returns whether a field has the name, the kind and the value of a note. The key of a map may have such a name too. */
+    static boolean isNote(Field field, @Nullable Object value) {
+        Object content = value instanceof Optional<?> register ? register.orElse(null) : value;
+        return field.kind() == Kind.REGISTER
+                && isNote(field)
+                && content instanceof List<?> names
+                && names.stream().allMatch(String.class::isInstance)
+                && (names.size() == 1 || names.contains(notedBy(field)));
+    }
+
     /** Returns the name of which a field is the note; null if it is no note. */
     static @Nullable String notedBy(Field field) {
         return isNote(field) ? field.name().substring(NOTE.length()) : null;
@@ -47,6 +58,16 @@ final class Copies {
         List<String> names = new ArrayList<>();
         copies.forEach(copy -> names.add(copy.lastName()));
         notesOf(copies.subList(1, copies.size())).forEach(note -> note.assign(List.copyOf(names)));
+    }
+
+    /** Assigns an initial value to a register, and to its copy if it needs one under another name. */
+    static void assignInitial(Place original, @Nullable String copyName, Object value) {
+        original.assignInitial(value);
+        if (copyName != null && !copyName.equals(original.lastName())) {
+            Place copy = original.beside(copyName);
+            copy.assignInitial(value);
+            noteOf(copy).assignInitial(List.of(original.lastName(), copyName));
+        }
     }
 
     /** Notes that a field which is no register stands for one with another name, unless that is noted already. */

@@ -5,16 +5,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -23,6 +26,7 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.NestingMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A tree of named fields, each with its own {@link Kind}: a record or JSON-like object that several replicas can edit (Riak map, nested
@@ -42,7 +46,7 @@ import org.crdt4j.map.NestingMap;
  * field of a kind that this version does not know is refused with an {@link org.crdt4j.error.IncompatibleTypeException}.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Joining a delta of one field takes O(depth) plus the cost of the
- * field, and so does a change by path. Reading or writing a record takes time for the whole record. In addition to the metadata of its kind,
+ * field, and so does a change by path. The first read of a record takes time for all of it, and later ones build only the parts that have changed. In addition to the metadata of its kind,
  * a field has one event number; there are no tombstones, except that a counter keeps its marks until {@link #compact}. Names must not be
  * empty, documents are nested at most {@value #MAX_DEPTH} deep, and values must be immutable. Not thread-safe.
  *
@@ -57,6 +61,9 @@ public final class Document
 
     private static final CausalType<Document, DotMap<Field, KeyStore<FieldStore>>, MapChange<Path, Optional<Object>>>
             TYPE = new CausalType<>("document", DotMap.empty(), Document::new, new DocumentFormat(0));
+
+    private int updates;
+    private @Nullable MovedItems movedItems;
 
     /**
      * Creates a document without fields.
@@ -120,24 +127,40 @@ public final class Document
     /** Like {@link #read(Class)}, for a record or a Kotlin data class. */
     @InternalApi
     public <T> T readAny(Class<T> type) {
-        return type.cast(ItemForm.accepted(bound(Policy.ofAny(type)).readOrRefusal(List.of(this), 1)));
+        return type.cast(Refused.accepted(bound(Policy.ofAny(type)).readOrRefusal(List.of(this), 1)));
     }
 
-    /** Like {@link #readAny}, but empty if the document is vacant, or has only what a concurrent removal has left of a data class. */
+    /** Like {@link #readAny}, but empty if the document is vacant, or has only what a concurrent removal may have left of the record. */
     @InternalApi
     public <T> Optional<T> findAny(Class<T> type) {
         Policy<?> policy = bound(Policy.ofAny(type));
         Object read = isVacant() ? null : policy.readOrRefusal(List.of(this), 1);
-        return read == null || Refused.isRemainder(read)
+        return read == null
+                        || (read instanceof Refused refused && (refused.isRemainder() || refused.lacksProperty(policy)))
                 ? Optional.empty()
-                : Optional.of(type.cast(ItemForm.accepted(read)));
+                : Optional.of(type.cast(Refused.accepted(read)));
     }
 
-    /** Returns a record that was read, or a copy if it is a Kotlin data class with a {@code var}, which the application may assign. */
+    /** Returns the nested records and the items that reading leaves out, each with its reason, whose cause a constructor has thrown. */
     @InternalApi
-    @SuppressWarnings("unchecked") // the copy has the same class
-    public <T> T copyToChange(T record) {
-        return record instanceof Record ? record : (T) new MutableRecords(declaredChanges()).copyOf(record);
+    public Map<Path, IllegalStateException> hiddenParts(Policy<?> policy) {
+        Map<Path, IllegalStateException> reasons = new LinkedHashMap<>();
+        HiddenParts.in(bound(policy).components(), this).forEach((path, part) -> reasons.put(path, part.reason()));
+        return reasons;
+    }
+
+    /**
+     * Like {@link #update(Class, UnaryOperator)}, for a record or a Kotlin data class, whose {@code var} the change may assign.
+     *
+     * @param check gets the old and the new record before anything is written
+     */
+    @InternalApi
+    public <T> void updateAny(Class<T> type, UnaryOperator<T> change, BiConsumer<T, T> check) {
+        Policy<?> policy = bound(Policy.ofAny(type));
+        T before = type.cast(Refused.accepted(policy.readOrRefusal(List.of(this), 1)));
+        T after = change.apply(type.cast(MutableRecords.copyOf(policy, before)));
+        check.accept(before, after);
+        writeAny(before, after);
     }
 
     /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
@@ -198,6 +221,7 @@ public final class Document
         Object before = bound(policy).readOrRefusal(List.of(this), 1);
         return document -> document.writeDifferences(policy, before, record);
     }
+
     /**
      * Writes the differences between a record as it was read and a changed one, field by field. Keeps changes of other fields, counters and
      * elements that have arrived since.
@@ -232,7 +256,8 @@ public final class Document
     private Causal<DotMap<Field, KeyStore<FieldStore>>> writeDifferences(
             Policy<?> policy, Object before, Object after) {
         List<Runnable> edits = new ArrayList<>();
-        bound(policy).compare(this, List.of(), before, after, edits);
+        bound(policy).compare(this, before, after, edits);
+        MovedItems.logAnyIn(edits);
         return inOneDelta(() -> edits.forEach(Runnable::run));
     }
 
@@ -289,6 +314,7 @@ public final class Document
     }
 
     <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAt(List<String> names, Kind kind, Consumer<T> mutators) {
+        updates++;
         String name = names.get(0);
         if (names.size() == 1) {
             return updateKey(new Field(name, kind), field -> field.update(live -> mutators.accept(cast(live))));
@@ -351,6 +377,28 @@ public final class Document
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <T> T cast(Object live) {
         return (T) live;
+    }
+
+    /* adds an edit that runs only if those from an index on make a change that outlasts a concurrent removal */
+    void addAfterUpdates(List<Runnable> edits, int first, Runnable edit) {
+        int[] earlierUpdates = new int[1];
+        edits.add(first, () -> earlierUpdates[0] = updates);
+        edits.add(() -> {
+            if (updates != earlierUpdates[0]) {
+                edit.run();
+            }
+        });
+    }
+
+    MovedItems movedItems() {
+        if (movedItems == null) {
+            movedItems = new MovedItems();
+        }
+        return movedItems;
+    }
+
+    HybridTimestamp nextTimestamp(HybridTimestamp seen) {
+        return replicaContext().nextTimestamp(seen);
     }
 
     /* refuses a value that could not be sent, before any field is changed */

@@ -9,13 +9,14 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.counter.ResettableCounter;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
@@ -30,29 +31,88 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a field as a Java value, and finds the edits that write a change of that value. All checks are made while the edits are collected, so
  * a refusal changes nothing.
- *
- * @param kind the kind of the field
- * @param form the form of the value; for a set or a list, that of the elements
- * @param given the policy of a nested record, null for that of its annotations
- * @param entries the form of the entries if the field is a nested document that holds a map
- * @param compound reads and writes the value instead of this form, if it can be in fields of several kinds
  */
-record FieldForm(
-        Kind kind,
-        ValueForm form,
-        @Nullable Policy<?> given,
-        @Nullable MapForm entries,
-        @Nullable CompoundForm compound) {
+final class FieldForm {
 
     /** The content of a register whose component is null or empty, if an absent field would be read as another value. */
     static final Object NULL = Optional.empty();
+
+    private final Kind kind;
+    private final ValueForm form;
+    private final @Nullable Policy<?> given;
+    private final @Nullable MapForm entries;
+    private final @Nullable CompoundForm compound;
+
+    /* found on first use, since a record may contain itself */
+    private volatile @Nullable Policy<?> nested;
+
+    /**
+     * Creates a form.
+     *
+     * @param form the form of the value; for a set or a list, that of the elements
+     * @param given the policy of a nested record, null for that of its annotations
+     * @param entries the form of the entries if the field is a nested document that holds a map
+     * @param compound reads and writes the value instead of this form, if it can be in fields of several kinds
+     */
+    FieldForm(
+            Kind kind,
+            ValueForm form,
+            @Nullable Policy<?> given,
+            @Nullable MapForm entries,
+            @Nullable CompoundForm compound) {
+        this.kind = kind;
+        this.form = form;
+        this.given = given;
+        this.entries = entries;
+        this.compound = compound;
+    }
 
     FieldForm(Kind kind, ValueForm form, @Nullable Policy<?> given, @Nullable MapForm entries) {
         this(kind, form, given, entries, null);
     }
 
+    Kind kind() {
+        return kind;
+    }
+
+    ValueForm form() {
+        return form;
+    }
+
+    @Nullable
+    MapForm entries() {
+        return entries;
+    }
+
+    @Nullable
+    CompoundForm compound() {
+        return compound;
+    }
+
     Policy<?> nested() {
-        return (given != null ? given : Policy.ofAny(form.type())).under(form.changes());
+        Policy<?> known = nested;
+        if (known == null) {
+            known = compound instanceof FormerRegister former
+                    ? former.declared().nested()
+                    : Policy.ofNested(form, given);
+            nested = known;
+        }
+        return known;
+    }
+
+    /** Returns whether a value that was read may have a mutable part which the document does not share. */
+    boolean hasMutableValues() {
+        if (compound instanceof ListForm list) {
+            return list.item().hasMutableValues();
+        }
+        if (compound instanceof FormerRegister former) {
+            return former.declared().hasMutableValues();
+        }
+        if (entries != null) {
+            return entries.values().hasMutableValues();
+        }
+        Policy<?> known = nested;
+        return known != null ? known.hasMutableRecords() : form.isCopiedToItsClass();
     }
 
     /**
@@ -97,6 +157,19 @@ record FieldForm(
 
     boolean isIn(List<Document> documents, List<String> names) {
         return !storedIn(documents, names, kind).isEmpty();
+    }
+
+    /** Returns whether there is a field, but only one without content. */
+    boolean isEmptyIn(List<Document> documents, List<String> names) {
+        List<Object> fields = storedIn(documents, names, kind);
+        return !fields.isEmpty() && fields.stream().allMatch(field -> ((CausalCrdt<?, ?>) field).isVacant());
+    }
+
+    /** Returns the nested documents with some names in some documents. */
+    static List<Document> documentsIn(List<Document> documents, List<String> names) {
+        return storedIn(documents, names, Kind.DOCUMENT).stream()
+                .map(Document.class::cast)
+                .toList();
     }
 
     boolean isAt(List<Place> places) {
@@ -144,12 +217,12 @@ record FieldForm(
     /** Like {@link #compare(Place, Object, Object, List)}, for a value that can be in several places; the first has its first name. */
     void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
         if (compound != null) {
-            if (!Objects.deepEquals(before, after)) {
+            if (!Contents.areSame(before, after)) {
                 compound.compare(places, before, after, edits);
             }
         } else if (places.size() == 1) {
             compare(places.get(0), before, after, edits);
-        } else if (!Objects.deepEquals(before, after)) {
+        } else if (!Contents.areSame(before, after)) {
             new SplitField(this).compare(places, before, after, edits);
         }
     }
@@ -161,7 +234,7 @@ record FieldForm(
      * @param after the new value, null to remove the field
      */
     void compare(Place place, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
-        if (Objects.deepEquals(before, after)) {
+        if (Contents.areSame(before, after)) {
             return;
         }
         if (after == null) {
@@ -196,6 +269,11 @@ record FieldForm(
         if (present instanceof UnknownValue unknown) {
             throw new IncompatibleTypeException("the field " + place
                     + " cannot be changed here without losing its entries, as it holds " + unknown.reason());
+        }
+        if (form.hasUnknownEntry(present)) {
+            throw new IncompatibleTypeException(
+                    "the field " + place
+                            + " cannot be changed here without losing its entries, as it holds a case that this version does not have");
         }
         Object stored;
         if (element != null && present instanceof Collection<?> elements && element.fitsAll(elements)) {
@@ -249,8 +327,9 @@ record FieldForm(
                 List.copyOf(kind == Kind.LIST ? place.list() : place.movableList()), form, place.toString());
         List<Object> old = present.storedFormOf(before);
         List<Object> now = present.storedFormOf(present.withUnknownParts(after));
-        Set<Object> known = new HashSet<>(old);
-        now.stream().filter(item -> !known.contains(item)).forEach(place.document()::admit);
+        Set<Object> known = new HashSet<>();
+        old.forEach(item -> known.add(Contents.keyOf(item)));
+        now.stream().filter(item -> !known.contains(Contents.keyOf(item))).forEach(place.document()::admit);
         return kind == Kind.LIST
                 ? () -> place.updateList(list -> list.edit(old, now))
                 : () -> place.updateMovableList(list -> list.edit(old, now));
@@ -268,20 +347,28 @@ record FieldForm(
             edits.add(() -> place.touch(Kind.DOCUMENT));
         }
         if (entries != null) {
-            Map<?, ?> old = (Map<?, ?>) Refused.contentOf(before);
-            entries.compare(places, old == null ? Map.of() : old, (Map<?, ?>) after, edits);
+            entries.compare(places, before == null ? Map.of() : (Map<?, ?>) before, (Map<?, ?>) after, edits);
             return;
         }
         Object old = before != null ? before : nested().absent(place.names().size() + 1);
         nested().compareAll(place.document(), Place.pathsOf(places), old, after, edits);
     }
 
-    /** Returns whether a field has {@linkplain Refused#isRemainder a remainder}, and if so adds the edits that put a new record in its place. */
-    boolean replacesRemainder(List<Place> places, Object record, List<Runnable> edits) {
+    /**
+     * Returns whether a field has a hidden record, and if so adds the edits that put a new record in its place.
+     *
+     * @throws IllegalStateException if the hidden record {@linkplain NeededValues has to be kept}
+     */
+    boolean replacesHidden(List<Place> places, Object record, List<Runnable> edits) {
         if (kind != Kind.DOCUMENT
-                || !RecordType.isDataClass(form.type())
-                || !Refused.isRemainder(read(places).orElse(null))) {
+                || !RecordType.describes(form.type())
+                || !(read(places).orElse(null) instanceof Refused hidden)) {
             return false;
+        }
+        if (!hidden.isRemainder()) {
+            new NeededValues(nested()).checkReplaceable(places.get(0), hidden, record);
+            document(places, hidden, record, edits);
+            return true;
         }
         document(places, null, record, new ArrayList<>()); // only checks, since the edits depend on what is stored
         edits.add(() -> {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
         }
         throw advice.refusal(
                 "a List of records that have a component '" + id
-                        + "' to be merged by id, which is a string, an integer, a UUID or a LocalDate and has no other kind than REGISTER");
+                        + "' to be merged by id, which is a string, an integer, a UUID or a LocalDate, Instant or Duration, and has no other kind than REGISTER");
     }
 
     /** Returns the name of an item. */
@@ -59,25 +60,15 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
         return named;
     }
 
-    /** Returns the items of a list that was read, which may be absent or {@link Refused}, by name and in their order. */
+    /** Returns the items of a list that was read, which may be absent, by name and in their order. */
     Map<String, Object> byName(@Nullable Object read) {
         Map<String, Object> named = new LinkedHashMap<>();
         if (read instanceof List<?> items) {
             items.stream()
                     .filter(item -> id.get(item) != null) // a list of whole values can have such items
                     .forEach(item -> named.putIfAbsent(nameOf(item), item));
-        } else if (Refused.contentOf(read) instanceof Map<?, ?> items) {
-            items.forEach((name, item) -> named.put((String) name, item));
         }
         return named;
-    }
-
-    /** Returns an item or a list that was read, unless a record's constructor has refused it. */
-    static Object accepted(Object read) {
-        if (read instanceof Refused refused) {
-            throw refused.reason();
-        }
-        return read;
     }
 
     /** Returns the item that a document holds, which may be {@link Refused}; empty if it is only the remainder of a removed one. */
@@ -111,7 +102,9 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
             record.compare(place, before, after, edits);
         } else if (!stored.has(name)) {
             add(place, after, edits);
-        } else if (!read(stored.list(), name).equals(Optional.of(after))) {
+        } else if (record.replacesHidden(List.of(place), after, edits)) {
+            edits.add(() -> place.at(StoredItems.ADDED.name()).assignMultiValue(id.storedName()));
+        } else if (!Contents.areSame(read(stored.list(), name), Optional.of(after))) {
             record.compare(
                     place, null, after, edits); // the id has arrived since, so this merges like a concurrent addition
         }

@@ -2,7 +2,7 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.InvocationTargetException;
-import java.util.Objects;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The default of a parameter of a data class, which is the value of the component while its field is absent.
  *
- * <p>Such a default is an expression, such as {@code Instant.now()}, and may have another value at each read. So a write leaves the field
- * absent only if a Java record without a default would read the same value. Otherwise it stores the default as an initial value, which loses
- * to every concurrent assignment, as an absent field does.
+ * <p>Such a default is an expression, such as {@code Instant.now()}, and may have another value at each read. So a write stores it as
+ * an initial value even if it differs from the one that was read before, and stores a null unless the default is null too.
  *
  * @param owner the data class
  * @param part the component
@@ -25,7 +24,7 @@ record KotlinDefault(RecordType owner, RecordPart part) {
     /** Returns whether the default has a value, given the other components of a record. */
     boolean isEqualTo(@Nullable Object value, Object record) {
         try {
-            return Objects.deepEquals(owner.defaultOf(part, record), value);
+            return Contents.areSame(owner.defaultOf(part, record), value);
         } catch (InvocationTargetException refused) {
             return false;
         }

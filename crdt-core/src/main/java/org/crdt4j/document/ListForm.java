@@ -3,15 +3,16 @@ package org.crdt4j.document;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
 
     private FieldForm formerForm(Kind kind) {
         ValueForm value = item.form();
-        ValueForm list = new ValueForm(List.class, List.class, value, List.of(), null, value.changes());
+        ValueForm list = new ValueForm(List.class, List.class, value, List.of(), null, value.changes(), null);
         return new FieldForm(kind, kind == Kind.REGISTER ? list : value, null, null);
     }
 
@@ -55,10 +56,18 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         if (lists.isEmpty()) {
             return values.map(Object.class::cast);
         }
+        if (lists.size() == 1 && values.isEmpty() && !item.hasMutableValues()) {
+            Document list = (Document) lists.get(0);
+            KeptItems kept =
+                    KeptReads.of(list, this, (earlier, changed) -> KeptItems.of(list, form, depth, earlier, changed));
+            if (!kept.items().isEmpty() && !item.hasMutableValues()) { // this read may have met the first mutable item
+                return Optional.of(Collections.unmodifiableList(kept.items()));
+            }
+        }
         Map<String, Object> items = itemsOf(form, lists, depth);
         values.ifPresent(all -> all.forEach(value -> items.putIfAbsent(form.nameOf(value), value)));
-        Refused refused = Refused.ifAny(items.values(), items);
-        return Optional.of(refused != null ? refused : List.copyOf(items.values()));
+        items.values().removeIf(Refused.class::isInstance);
+        return Optional.of(List.copyOf(items.values()));
     }
 
     private Map<String, Object> itemsOf(ItemForm form, List<Object> lists, int depth) {
@@ -141,7 +150,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         Iterator<?> changed = after.iterator();
         for (Object old : before) {
             Object now = changed.next();
-            if (!Objects.equals(old, now)) {
+            if (!Contents.areSame(old, now)) {
                 if (!form.haveOneId(old, now) || read.put(form.nameOf(old), old) != null) {
                     return false;
                 }
@@ -155,11 +164,11 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
     /** Adds the edits that store the whole values of a list as items. */
     void convert(Place place, List<Runnable> edits) {
         ItemForm form = items();
-        Object shown = ItemForm.accepted(shownAt(List.of(place)));
+        Object shown = shownAt(List.of(place));
         write(form, List.of(place), form.byName(shown), form.byUniqueName(place, (List<?>) shown), edits);
     }
 
-    /** Returns the list, which may be {@link Refused}. */
+    /** Returns the list without its hidden items. */
     Object shownAt(List<Place> places) {
         Place first = places.get(0);
         return read(
@@ -180,13 +189,21 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         StoredItems stored = new StoredItems(lists.isEmpty() ? places.get(0) : lists.remove(0));
         boolean takesOver = !lists.isEmpty() || formerKindAt(places).isPresent();
         if (takesOver) {
+            /* A hidden item cannot be written to the first list, and must not be removed with another one. */
+            itemsOf(
+                            form,
+                            Place.liveAt(lists, Kind.DOCUMENT),
+                            stored.list().names().size())
+                    .values()
+                    .forEach(Refused::accepted);
             form.byName(shownAt(places)).forEach((name, present) -> {
                 /* an item that is stored elsewhere is written as a new one, unless this write removes it */
-                if (!stored.has(name) && Objects.equals(before.remove(name), after.get(name))) {
-                    after.put(name, ItemForm.accepted(present));
+                if (!stored.has(name) && Contents.areSame(before.remove(name), after.get(name))) {
+                    after.put(name, present);
                 }
             });
         }
+        MovedItems.note(this, before.keySet(), after.keySet(), edits);
         stored.compare(before, after, (name, old, now, found) -> form.compare(stored, name, old, now, found), edits);
         if (takesOver) {
             remove(lists, List.of(Kind.DOCUMENT), edits);

@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +20,39 @@ import org.jspecify.annotations.Nullable;
  */
 record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
 
-    /** Returns the entries in the order of their keys, which is the same at all replicas, or a {@link Refused} map. */
-    Object read(List<Document> documents, String where, int depth) {
-        Set<Object> present = new TreeSet<>();
+    /** Returns the entries in the order of their keys, which is the same at all replicas. Refused records are left out. */
+    Map<Object, Object> read(List<Document> documents, String where, int depth) {
+        if (documents.size() == 1 && !values.hasMutableValues()) {
+            Map<Object, Object> kept = KeptReads.of(
+                    documents.get(0),
+                    this,
+                    (earlier, changed) -> read(documents, where, depth, earlier == null ? Map.of() : earlier, changed));
+            if (!values.hasMutableValues()) { // this read may have met the first mutable value
+                return kept;
+            }
+        }
+        return read(documents, where, depth, Map.of(), Set.of());
+    }
+
+    private Map<Object, Object> read(
+            List<Document> documents, String where, int depth, Map<Object, Object> earlier, Set<Field> changed) {
+        Set<String> changedNames = KeptReads.namesOf(changed);
+        Map<Object, Object> entries = new LinkedHashMap<>();
+        for (Object key : keysIn(documents, where)) {
+            List<String> names = keys.namesOf(key);
+            Object kept = Collections.disjoint(changedNames, names) ? earlier.get(key) : null;
+            Object value =
+                    kept != null ? kept : values.read(documents, names, depth).orElse(null);
+            if (value != null && isShown(value)) {
+                entries.put(key, value);
+            }
+        }
+        return Collections.unmodifiableMap(entries);
+    }
+
+    /** Returns the keys that have a field, in their order. */
+    Set<Object> keysIn(List<Document> documents, String where) {
+        Set<Object> present = new TreeSet<>(keys.order());
         for (Document document : documents) {
             for (Field field : document.keys()) {
                 if (field.kind() == values.kind() || values.compound() != null) {
@@ -30,19 +60,12 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
                 }
             }
         }
-        Map<Object, Object> entries = new LinkedHashMap<>();
-        for (Object key : present) {
-            values.read(documents, keys.namesOf(key), depth)
-                    .filter(this::isShown)
-                    .ifPresent(value -> entries.put(key, value));
-        }
-        Refused refused = Refused.ifAny(entries.values(), entries);
-        return refused != null ? refused : Collections.unmodifiableMap(entries);
+        return present;
     }
 
     private boolean isShown(@Nullable Object value) {
         return value != null
-                && !Refused.isRemainder(value)
+                && !(value instanceof Refused)
                 && (!isQuantities || FieldForm.big(value).signum() > 0);
     }
 
@@ -53,7 +76,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
                 throw new IllegalArgumentException(map.get(0) + " has a null as a key or a value: leave it out");
             }
             Object old = before.get(key);
-            if (isShown(value) && !Objects.deepEquals(old, value)) {
+            if (isShown(value) && !Contents.areSame(old, value)) {
                 put(placesOf(map, key), isShown(old) ? old : null, value, edits);
             }
         });
@@ -69,7 +92,8 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
     }
 
     private void put(List<Place> entry, @Nullable Object before, Object after, List<Runnable> edits) {
-        if (before == null && values.replacesRemainder(entry, after, edits)) {
+        checkName(entry.get(0), before == null, after);
+        if (before == null && values.replacesHidden(entry, after, edits)) {
             return;
         }
         if (isQuantities && FieldForm.big(values.read(entry).orElse(null)).signum() < 0) {
@@ -79,6 +103,18 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
             edits.add(() -> entry.get(0).touch(Kind.SET)); // an empty set writes nothing else
         }
         values.compare(entry, before, after, edits);
+    }
+
+    /* Released versions would refuse an escaped name, so the two entries that cannot be told from fields of the library are refused. */
+    private void checkName(Place entry, boolean isNew, Object value) {
+        Field field = new Field(entry.lastName(), values.kind());
+        boolean isNote = Copies.isNote(field)
+                && Copies.isNote(
+                        field, values.kind() == Kind.REGISTER ? values.form().stored(value) : value);
+        if (isNote || (isNew && field.equals(StoredItems.ORDER))) {
+            throw new IllegalArgumentException(entry
+                    + " cannot hold this list, as the library uses that name for lists of its own: choose another key");
+        }
     }
 
     /* a change that has arrived since the record was read is kept, as a concurrent one would be */
@@ -91,7 +127,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
             BigInteger rest = FieldForm.big(present).subtract(FieldForm.big(before));
             boolean stays = isQuantities ? rest.signum() > 0 : rest.signum() != 0;
             values.compare(entry, present, stays ? rest : null, edits);
-        } else if (Objects.deepEquals(present, before)) {
+        } else if (Contents.areSame(present, before)) {
             values.compare(entry, before, null, edits);
         }
     }

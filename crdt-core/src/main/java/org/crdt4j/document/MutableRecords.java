@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +15,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the data classes of a document that have a {@code var}. An update compares the record that was read with the one that the
  * application returns, so it would miss an assignment to the former. Values, which are stored whole, are not copied.
- *
- * @param changes what the codec declares about the classes of the application
  */
 @SuppressWarnings("ReferenceEquality") // a part is copied only if one of its own parts is
-record MutableRecords(DeclaredChanges changes) {
+final class MutableRecords {
 
-    /** Returns an equal record that shares no {@code var} with a record; the record itself if it has none. */
-    Object copyOf(Object record) {
+    private MutableRecords() {}
+
+    /** Returns an equal record that shares no {@code var} with one that a policy has read; the record itself if it has none. */
+    static Object copyOf(Policy<?> policy, Object record) {
+        if (!policy.hasMutableRecords()) {
+            return record;
+        }
         RecordType description = RecordType.of(record.getClass());
-        List<Component> components =
-                Policy.ofAny(record.getClass()).under(changes).components();
+        List<Component> components = policy.components();
         @Nullable Object[] values = new @Nullable Object[components.size()];
         boolean needsCopy = false;
         for (int index = 0; index < values.length; index++) {
@@ -44,8 +45,8 @@ record MutableRecords(DeclaredChanges changes) {
         }
     }
 
-    private Object copyOf(FieldForm field, Object value) {
-        if (field.kind() != Kind.DOCUMENT) {
+    private static Object copyOf(FieldForm field, Object value) {
+        if (field.kind() != Kind.DOCUMENT || !field.hasMutableValues()) {
             return value;
         }
         MapForm entries = field.entries();
@@ -53,12 +54,14 @@ record MutableRecords(DeclaredChanges changes) {
             return copyOf(entries.values(), (Map<?, ?>) value);
         }
         if (value instanceof Optional<?> optional) {
-            return optional.map(this::copyOf);
+            return optional.map(record -> copyOf(field.nested(), record));
         }
-        return field.compound() != null ? copyOfItems((List<?>) value) : copyOf(value);
+        return field.compound() instanceof ListForm list
+                ? copyOfItems(list.item().nested(), (List<?>) value)
+                : copyOf(field.nested(), value);
     }
 
-    private Object copyOf(FieldForm values, Map<?, ?> map) {
+    private static Object copyOf(FieldForm values, Map<?, ?> map) {
         Map<Object, Object> copy = new LinkedHashMap<>();
         boolean differs = false;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
@@ -69,11 +72,11 @@ record MutableRecords(DeclaredChanges changes) {
         return differs ? Collections.unmodifiableMap(copy) : map;
     }
 
-    private Object copyOfItems(List<?> items) {
+    private static Object copyOfItems(Policy<?> policy, List<?> items) {
         List<Object> copy = new ArrayList<>(items.size());
         boolean differs = false;
         for (Object item : items) {
-            Object copied = copyOf(item);
+            Object copied = copyOf(policy, item);
             differs |= copied != item;
             copy.add(copied);
         }

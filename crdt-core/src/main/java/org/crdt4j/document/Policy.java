@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.PerClass;
@@ -47,10 +48,13 @@ import org.jspecify.annotations.Nullable;
  * <p>The field of a component may be absent, for instance because a new version of the record has added the component. Then the component
  * is empty if it is an {@code Optional}, a set, a list, a map or a text, 0 if it is a counter, off if it is a flag, and a record with its
  * own defaults if it is a nested document. A register has the default set by {@link #orElse} or {@link OrElse}; without one, it is the zero
- * of its primitive class, or null. A default takes no space: writing it to an absent field writes nothing. A null represents an absent
+ * of its primitive class, or null. A write stores a default too, as a value that loses to every concurrent assignment. A null represents an absent
  * field and removes the field, but only if null is the default; otherwise null is refused. An enum constant that this version does not have
  * stays in the document; the component is then read as if the field were absent, and such elements of a set, a list
  * or a map are left out, and kept when the others are written.
+ *
+ * <p>A nested record that its constructor refuses, or of which a removal has left only a part, is left out if it is an item, a value of a map or an {@code Optional}, and is kept when
+ * the rest is written. In any other place, a refusal applies to the enclosing record too.
  *
  * <p>A record follows the {@code ClassHistory} and the {@code EnumHistory} that are registered with the replica's codec. A renamed component
  * or constant is stored under its first name. An added register, flag or nested record has the default of its history, if that has
@@ -69,7 +73,7 @@ public final class Policy<R extends Record> {
         @Override
         @SuppressWarnings("unchecked") // the policy of a data class is only used as a Policy<?>
         protected Policy<?> computeValue(Class<?> type) {
-            return new Policy<>((Class<Record>) type, Map.of(), Map.of(), Map.of(), DeclaredChanges.NONE);
+            return new Policy<>((Class<Record>) type, Map.of(), Map.of(), Map.of(), Map.of(), DeclaredChanges.NONE);
         }
     };
 
@@ -77,7 +81,8 @@ public final class Policy<R extends Record> {
     private final Map<String, Merging> kinds;
     private final Map<String, Object> defaults;
     private final Map<String, Policy<?>> nested;
-    private final RecordType description;
+    private final RecordReader reader;
+    private final Presence presence = new Presence(this);
     private final List<Component> components = new ArrayList<>();
 
     private final DeclaredChanges changes;
@@ -91,6 +96,7 @@ public final class Policy<R extends Record> {
             Map<String, Merging> kinds,
             Map<String, Object> defaults,
             Map<String, Policy<?>> nested,
+            Map<Type, Type> arguments,
             DeclaredChanges changes) {
         this.changes = changes;
         this.history = new RecordHistory(changes.componentsOf(type));
@@ -98,7 +104,8 @@ public final class Policy<R extends Record> {
         this.kinds = kinds;
         this.defaults = defaults;
         this.nested = nested;
-        this.description = RecordType.of(type);
+        RecordType description = RecordType.of(type);
+        this.reader = new RecordReader(this, description);
         Set<String> unknown = new HashSet<>(kinds.keySet());
         unknown.addAll(defaults.keySet());
         unknown.addAll(nested.keySet());
@@ -108,6 +115,7 @@ public final class Policy<R extends Record> {
             components.add(new Component(
                     description,
                     component,
+                    TypeArgument.resolve(component.genericType(), arguments),
                     kinds.get(name),
                     defaults.get(name),
                     nested.get(name),
@@ -135,6 +143,19 @@ public final class Policy<R extends Record> {
     @InternalApi
     public static Policy<?> ofAny(Class<?> type) {
         return ANNOTATED.get(type);
+    }
+
+    /** Returns the policy of a nested record, with its type arguments. Without a given policy, the annotations apply. */
+    @SuppressWarnings("unchecked") // the policy of a data class is only used as a Policy<?>
+    static Policy<?> ofNested(ValueForm record, @Nullable Policy<?> given) {
+        Map<Type, Type> arguments = TypeArgument.allOf(record.declared());
+        if (arguments.isEmpty()) {
+            return (given != null ? given : ofAny(record.type())).under(record.changes());
+        }
+        Class<Record> type = (Class<Record>) record.type();
+        return given == null
+                ? new Policy<>(type, Map.of(), Map.of(), Map.of(), arguments, record.changes())
+                : new Policy<>(type, given.kinds, given.defaults, given.nested, arguments, record.changes());
     }
 
     @SuppressWarnings("unchecked")
@@ -172,7 +193,7 @@ public final class Policy<R extends Record> {
     }
 
     private Policy<R> declaring(String component, Merging merging) {
-        return new Policy<>(type, with(kinds, component, merging), defaults, nested, changes);
+        return new Policy<>(type, with(kinds, component, merging), defaults, nested, Map.of(), changes);
     }
 
     /**
@@ -183,7 +204,7 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if the value does not fit its class
      */
     public Policy<R> orElse(String component, Object value) {
-        return new Policy<>(type, kinds, with(defaults, component, value), nested, changes);
+        return new Policy<>(type, kinds, with(defaults, component, value), nested, Map.of(), changes);
     }
 
     /**
@@ -194,7 +215,7 @@ public final class Policy<R extends Record> {
      * @throws IllegalArgumentException if there is no such component, or if it has another record class
      */
     public Policy<R> nested(String component, Policy<?> policy) {
-        return new Policy<>(type, kinds, defaults, with(nested, component, policy), changes);
+        return new Policy<>(type, kinds, defaults, with(nested, component, policy), Map.of(), changes);
     }
 
     private static <V> Map<String, V> with(Map<String, V> map, String key, V value) {
@@ -223,7 +244,7 @@ public final class Policy<R extends Record> {
                 return policy;
             }
         }
-        Policy<R> policy = new Policy<>(type, kinds, defaults, nested, declared);
+        Policy<R> policy = new Policy<>(type, kinds, defaults, nested, Map.of(), declared);
         bound = Stream.concat(Stream.of(policy), known.stream())
                 .limit(MAX_BOUND)
                 .toList();
@@ -231,7 +252,8 @@ public final class Policy<R extends Record> {
     }
 
     /**
-     * Returns a function that reads one component of a document, even if the constructor would refuse the whole record.
+     * Returns a function that reads one component of a document, even if the constructor would refuse the whole record. If the component
+     * has hidden parts, the result contains them too.
      *
      * @param path the name of a component, with dots for those of nested records
      * @throws IllegalArgumentException if there is no such component
@@ -246,7 +268,16 @@ public final class Policy<R extends Record> {
             }
             found = found.nested().named(name);
         }
-        return document -> document.bound(this).valueAt(document, names);
+        return document -> {
+            Policy<?> policy = document.bound(this);
+            Object value = policy.valueAt(document, names);
+            Map<Path, Refused> hidden = HiddenParts.in(List.of(policy.named(names.get(0))), document);
+            List<List<String>> stored = storedPathsOf(document, path);
+            hidden.keySet()
+                    .removeIf(part ->
+                            stored.stream().noneMatch(own -> Collections.indexOfSubList(part.names(), own) == 0));
+            return hidden.isEmpty() ? value : Arrays.asList(value, hidden);
+        };
     }
 
     /**
@@ -323,17 +354,13 @@ public final class Policy<R extends Record> {
     @Nullable
     Object valueOf(Component component, Object record) {
         return record instanceof Refused refused
-                ? ((List<?>) refused.content()).get(components.indexOf(component))
+                ? refused.content().get(components.indexOf(component))
                 : component.get(record);
     }
 
     /* without a document, returns the record for a document without fields */
     R read(@Nullable Document document, int depth) {
-        Object read = readOrRefusal(document == null ? List.of() : List.of(document), depth);
-        if (read instanceof Refused refused) {
-            throw refused.reason();
-        }
-        return type.cast(read);
+        return type.cast(Refused.accepted(readOrRefusal(document == null ? List.of() : List.of(document), depth)));
     }
 
     /** Returns what a new record is compared with: the record for a document without fields, which may be {@link Refused}. */
@@ -343,60 +370,29 @@ public final class Policy<R extends Record> {
 
     /** Returns the record or a {@link Refused}. There are several documents if the record is a {@link SplitField}. */
     Object readOrRefusal(List<Document> documents, int depth) {
-        if (depth > Document.MAX_DEPTH) {
-            throw new IllegalArgumentException(type.getName() + " is nested deeper than " + Document.MAX_DEPTH
-                    + ": make a record that contains itself Optional there");
-        }
-        @Nullable Object[] values = new @Nullable Object[components.size()];
-        @Nullable Object[] arguments = description.isDataClass() ? values.clone() : values;
-        BitSet pending = new BitSet(0);
-        boolean isRemainder = false;
-        for (int index = 0; index < values.length; index++) {
-            Component component = components.get(index);
-            values[index] = component.read(documents, depth);
-            isRemainder |= description.isDataClass()
-                    && (Refused.isRemainder(values[index]) || component.lacksField(values[index], documents));
-            if (KotlinDefault.PENDING.equals(values[index])) {
-                pending.set(index);
-                values[index] = component.withoutKotlinDefault(depth);
-            }
-            arguments[index] = pending.get(index) && component.isRecord() ? null : component.argumentOf(values[index]);
-        }
-        List<@Nullable Object> content = Arrays.asList(values);
-        Refused refused = Refused.ifAny(Arrays.asList(arguments), content);
-        if (refused != null) {
-            return new Refused(content, refused.reason(), isRemainder);
-        }
-        try {
-            return description.construct(Arrays.asList(arguments), pending);
-        } catch (InvocationTargetException thrown) {
-            Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
-            return new Refused(content, new IllegalStateException(whyRefused(documents), cause), isRemainder);
-        }
+        return reader.read(documents, depth);
     }
 
-    private String whyRefused(List<Document> documents) {
-        String refusal = "the constructor of " + type.getName() + " refuses what the document holds. ";
-        List<String> absent = components.stream()
-                .filter(component -> component.lacksValue(documents))
-                .map(Component::name)
-                .toList();
-        if (absent.isEmpty()) {
-            return refusal + "Let it accept what concurrent changes can lead to";
-        }
-        String advice = documents.stream().allMatch(Document::isVacant)
-                ? " If the document does not exist yet, write a record first, or read it with find. If a nested record may be absent,"
-                        + " declare it as Optional"
-                : " If a component was added or renamed, register the record with a ClassHistory that says so after inDocuments()";
-        String remedy = description.isDataClass()
-                ? ": give the parameter a default, or make it nullable."
-                : ": declare a default with @OrElse or Policy.orElse, or make the component Optional.";
-        return refusal + "There is no value for " + absent + remedy + advice;
+    /** Returns whether a record that was read has had a mutable part at any depth. */
+    boolean hasMutableRecords() {
+        return reader.isMutable();
     }
 
     /* adds the edits that change `before`, which may be Refused, to `after` */
-    void compare(Document root, List<String> at, Object before, Object after, List<Runnable> edits) {
-        compareAll(root, List.of(at), before, after, edits);
+    void compare(Document root, Object before, Object after, List<Runnable> edits) {
+        if (before instanceof Refused hidden && !hidden.isRemainder() && hidden.lacksProperty(this)) {
+            new NeededValues(this).checkReplaceable("the document", hidden, after); // find has not shown it
+        }
+        compareAll(root, List.of(List.of()), before, after, edits);
+        if (root.isVacant() && Contents.areSame(before, after) && !hasOnlyDefaults(after)) {
+            edits.clear(); // an unchanged copy does not bring a deleted document back
+            return;
+        }
+        edits.add(() -> presence.ensureIn(root));
+    }
+
+    boolean hasOnlyDefaults(Object record) {
+        return components.stream().allMatch(component -> component.mayBeDefault(component.get(record)));
     }
 
     /** Like {@link #compare}, for a record that can be stored under several paths. */
@@ -406,15 +402,22 @@ public final class Policy<R extends Record> {
         int earlierEdits = edits.size();
         for (int index = 0; index < components.size(); index++) {
             Component component = components.get(index);
-            Object old = before instanceof Refused refused
-                    ? ((List<?>) refused.content()).get(index)
-                    : component.get(before);
-            component.compare(root, paths, usesEarlyNames, old, after, edits);
+            Object old = before instanceof Refused refused ? refused.content().get(index) : component.get(before);
+            component.compare(root, paths, usesEarlyNames, presence, old, after, edits);
         }
-        if (edits.size() > earlierEdits && documents.stream().allMatch(Document::isVacant)) {
+        boolean hasOnlyDefaults = DefaultEdit.areAll(edits, earlierEdits);
+        if ((edits.size() > earlierEdits || paths.get(0).isEmpty())
+                && documents.stream().allMatch(Document::isVacant)) {
             history.standIns()
                     .forEach((name, value) ->
                             writeStandIn(Place.all(root, paths, List.of(name)).get(0), value, edits));
+        }
+        if (hasOnlyDefaults) {
+            DefaultEdit.markAll(edits, earlierEdits);
+        }
+        DefaultEdit.tieToUpdates(root, paths, edits, earlierEdits);
+        if (!hasOnlyDefaults && !(before instanceof Refused)) {
+            new RemovalMarks(this).add(root, paths, before, after, edits, earlierEdits);
         }
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes single items of a list that {@linkplain MergeById merges by id}. Each method takes time for its item and O(log n) for
- * the list, whereas reading or writing the enclosing record takes time for all items. Get it from {@link Place#records}:
+ * the list, whereas reading or writing the enclosing record copies and compares a reference for each item. Get it from {@link Place#records}:
  *
  * <pre>{@code
  * plan.update(it -> it.at("tasks").records(Task.class, "id").update(id, Task::ticked));
@@ -52,7 +52,7 @@ public final class RecordList<I> {
         Optional<Object> found = hasWholeValues()
                 ? Optional.ofNullable(items.byName(list.shownAt(List.of(place))).get(name))
                 : items.read(place, name);
-        return found.map(ItemForm::accepted).map(type::cast);
+        return found.map(Refused::accepted).map(type::cast);
     }
 
     /**
@@ -67,6 +67,7 @@ public final class RecordList<I> {
         }
         write(name, null, item);
         stored.reorder(order -> order.putLast(name));
+        place.document().movedItems().noteSingle(list, place, name, true);
     }
 
     /**
@@ -82,7 +83,7 @@ public final class RecordList<I> {
             return false;
         }
         I before = find(id).orElseThrow();
-        I after = change.apply(place.document().copyToChange(before));
+        I after = change.apply(type.cast(MutableRecords.copyOf(items.record().nested(), before)));
         if (!items.nameOf(after).equals(name)) {
             throw new IllegalArgumentException("the item " + name + " of " + place + " cannot get another id");
         }
@@ -132,6 +133,7 @@ public final class RecordList<I> {
         if (exists) {
             stored.discard(name);
             stored.reorder(order -> order.remove(name));
+            place.document().movedItems().noteSingle(list, place, name, false);
         }
         return exists;
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,7 +35,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Returns the document as a record, by the policy of its annotations. Takes time for the whole record.
+     * Returns the document as a record, by the policy of its annotations. Parts that have not changed since the last read are the same objects, unless they are mutable.
      *
      * @param <R> the record
      * @param type its class; if it is in a named module, that module has to open its package to {@code org.crdt4j.core}
@@ -60,17 +62,38 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Returns whether the document has a field at this replica. It has none before its first write and after {@link #delete}. A record whose
-     * components all have their defaults writes no field.
+     * Returns whether the document has a field at this replica. It has none before its first write and after {@link #delete}. It has one after
+     * the write of any record.
      */
     public boolean exists() {
         return object.read(document -> !document.isVacant());
     }
 
-    /** Like {@link #read(Class)}, but empty if the document does not {@linkplain #exists exist}. */
+    /** Like {@link #read(Class)}, but empty if the document does not {@linkplain #exists exist}. It is also empty if one replica has
+     * deleted the document while another changed the record, and the constructor refuses what is left. */
     public <R extends Record> Optional<R> find(Class<R> type) {
-        Policy<R> policy = Policy.of(type);
-        return object.read(document -> document.isVacant() ? Optional.empty() : Optional.of(document.read(policy)));
+        return object.read(document -> document.findAny(type));
+    }
+
+    /**
+     * Returns the nested records and the items that reading leaves out, because their constructors refuse them or a removal has left only a part. A write of the enclosing
+     * record keeps them. Takes time for the whole record.
+     *
+     * @param type the record or Kotlin data class of the document
+     * @return the reason for each part, by the path of its field; the wording of a reason may change
+     */
+    public Map<Path, String> hiddenParts(Class<?> type) {
+        return hiddenParts(Policy.ofAny(type));
+    }
+
+    /** Like {@link #hiddenParts(Class)}, for a record with a policy. */
+    public Map<Path, String> hiddenParts(Policy<?> policy) {
+        Map<Path, String> reasons = new LinkedHashMap<>();
+        object.read(document -> document.hiddenParts(policy))
+                .forEach((path, refusal) -> reasons.put(
+                        path,
+                        refusal.getMessage() + (refusal.getCause() == null ? "" : " (" + refusal.getCause() + ")")));
+        return Collections.unmodifiableMap(reasons);
     }
 
     /**
@@ -91,6 +114,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @param record the new content
      * @throws IllegalArgumentException if the record cannot be used, see {@link Policy}, or has a null where none is allowed, or if the
      * codec does not know the class of a value; nothing is written
+     * @throws IllegalStateException if it would replace a {@linkplain #hiddenParts(Class) hidden part} that lacks a value; nothing is written
      * @throws ArithmeticException if a counter would overflow; other components may have been written
      */
     public void write(Record record) {
@@ -123,8 +147,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Reads a record and writes its changes, as one event. Reading takes time for the whole record; a change {@linkplain #update(Consumer) by
-     * path} does not.
+     * Reads a record and writes its changes, as one event. Only the parts that have changed are built and written.
      *
      * @param <R> the record
      * @param change creates the new record from the current one; it may only read the replica
@@ -136,8 +159,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Reads a record and writes its changes, as one event. Reading takes time for the whole record; a change {@linkplain #update(Consumer) by
-     * path} does not.
+     * Reads a record and writes its changes, as one event. Only the parts that have changed are built and written.
      *
      * @param <R> the record
      * @param policy maps its components to fields
@@ -164,12 +186,8 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     /** Like {@link #update(Class, UnaryOperator)}, for a record or a Kotlin data class. */
     @InternalApi
     public <T> void updateAny(Class<T> type, UnaryOperator<T> change) {
-        object.update(document -> {
-            T before = document.readAny(type);
-            T after = change.apply(document.copyToChange(before));
-            object.checkUpdate(trial -> trial.writeAny(before, after));
-            document.writeAny(before, after);
-        });
+        object.update(document -> document.updateAny(
+                type, change, (before, after) -> object.checkUpdate(trial -> trial.writeAny(before, after))));
     }
 
     /** Returns the fields by name, as the {@linkplain Replica#plainValue plain values} that a JSON library writes. */
@@ -184,7 +202,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * <p>A field keeps its kind: a counter is incremented by the difference, and a text is edited. A new map becomes a nested document, a
      * new collection a list, and anything else a register. A null removes its field.
      *
-     * @throws IllegalArgumentException if a value does not fit the kind or the class of its field, or a name is empty; nothing is written
+     * @throws IllegalArgumentException if a value does not fit the kind or the class of its field, or a name at the top is empty; nothing is written
      */
     public void write(Map<String, ?> fields) {
         Objects.requireNonNull(fields, "fields");

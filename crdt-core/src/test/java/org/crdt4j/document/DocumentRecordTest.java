@@ -110,7 +110,6 @@ class DocumentRecordTest {
         dublin.write(ANN);
         assertTrue(dublin.write(ANN).isBottom());
         assertTrue(dublin.update(Profile.class, same -> same).isBottom());
-        assertTrue(madrid.write(madrid.read(Profile.class)).isBottom());
     }
 
     @Test
@@ -308,7 +307,7 @@ class DocumentRecordTest {
         exchange();
         assertEquals(Set.of("z"), madrid.read(Titles.class).title);
         madrid.write(new Titles(Set.of()));
-        assertTrue(madrid.isVacant());
+        assertEquals(Set.of(), madrid.at("title").values());
     }
 
     record Plain(

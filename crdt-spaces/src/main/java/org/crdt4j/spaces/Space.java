@@ -80,6 +80,38 @@ public final class Space extends RoutedObjects {
         return engine.spaces.confirm(name, changes);
     }
 
+    /**
+     * Runs an edit on a thread of the library, after the earlier ones of this space. This never blocks, and {@link Spaces#close} waits for it.
+     *
+     * @throws IllegalStateException if the spaces are closed
+     */
+    @InternalApi
+    public void enqueue(Runnable edit) {
+        engine.edits.add(name, Objects.requireNonNull(edit, "edit"));
+    }
+
+    /** {@return whether the calling thread is running an edit that was enqueued for this space, and does not hold the lock of a space} */
+    @InternalApi
+    public boolean isInEnqueuedEdit() {
+        return engine.edits.isCurrent(name) && !Caller.isInsideASpace();
+    }
+
+    /** {@return whether this space is in memory, so that using it now would not read the store} At a client, this counts as a use. */
+    @InternalApi
+    public boolean isInMemory() {
+        if (engine.client != null) {
+            engine.client.use(name);
+        }
+        LoadedSpace loaded = engine.spaces.cache.peek(name);
+        return loaded != null && !loaded.isStale();
+    }
+
+    @InternalApi
+    @Override
+    public Subscription onClose(Runnable listener) {
+        return engine.closeListeners.add(listener);
+    }
+
     /** Changes several objects of this space as one event, like {@link Replica#update}. */
     public void update(Consumer<? super Transaction> changes) {
         update(ANY_OBJECT, changes);

@@ -5,6 +5,13 @@ import java.util.HexFormat
 import java.util.Optional
 import java.util.SortedSet
 import java.util.UUID
+import kotlin.time.Duration.Companion.minutes
+import kotlinx.coroutines.flow.map
+import kotlinx.coroutines.flow.onEach
+import kotlinx.coroutines.flow.take
+import kotlinx.coroutines.flow.toList
+import kotlinx.coroutines.runBlocking
+import kotlinx.coroutines.withTimeout
 import org.crdt4j.causality.VersionVector
 import org.crdt4j.codec.ClassHistory
 import org.crdt4j.codec.Codec
@@ -13,8 +20,11 @@ import org.crdt4j.document.Kind
 import org.crdt4j.document.MergeById
 import org.crdt4j.document.MergeByKey
 import org.crdt4j.replica.Replica
+import org.crdt4j.testkit.LawViolation
+import org.crdt4j.testkit.RecordLaws
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertNull
+import org.junit.jupiter.api.Assertions.assertSame
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.assertThrows
@@ -40,6 +50,22 @@ class DocumentsTest {
     data class Tick(val id: Int, var done: Boolean = false)
 
     data class Form(var name: String, val first: Tick?, @MergeById("id") val ticks: List<Tick>, @MergeByKey val byName: Map<String, Tick>)
+
+    enum class Colour { RED }
+
+    data class Lamp(val id: Int, val colour: Colour)
+
+    data class Lamps(@MergeById("id") val lamps: List<Lamp>)
+
+    data class Ticket(val id: Int, val state: String) {
+        override fun equals(other: Any?) = other is Ticket && other.id == id
+
+        override fun hashCode() = id
+    }
+
+    data class Page<T>(val first: T, val last: T?, @MergeById("id") val all: List<T>)
+
+    data class Book(val ticks: Page<Tick>, val steps: Page<Step>)
 
     data class Specific(val names: ArrayList<String>, val sorted: SortedSet<String>, val counts: HashMap<String, Int>)
 
@@ -219,6 +245,69 @@ class DocumentsTest {
 
         madrid.doc.write(Firm(Address("Bray"), 0))
         assertEquals(Firm(Address("Bray"), 0), madrid.doc.find<Firm>())
+    }
+
+    @Test
+    fun anInstanceThatLacksANewParameterIsNotOverwritten() {
+        madrid.doc.write(mapOf("id" to 1))
+        assertNull(madrid.doc.find<Ticket>())
+        assertThrows<IllegalStateException> { madrid.doc.write(Ticket(2, "open")) }
+
+        madrid.doc.write(Ticket(1, "open"))
+        assertEquals("open", madrid.doc.find<Ticket>()?.state)
+    }
+
+    @Test
+    fun whatARemovalLeavesBesideAnEditByPathIsAbsent() {
+        madrid.doc.update { it.at("floor").assign(2) }
+        assertNull(madrid.doc.find<Address>())
+        madrid.doc.write(Address("Bray"))
+        assertEquals(Address("Bray"), madrid.doc.find<Address>())
+
+        dublin.doc.update { it.at("home", "floor").assign(2) }
+        assertEquals(Shelf(), dublin.doc.read<Shelf>())
+        dublin.doc.update<Shelf> { it.copy(home = Address("Bray")) }
+        assertEquals(Address("Bray"), dublin.doc.read<Shelf>().home)
+    }
+
+    @Test
+    fun anItemWithANewerConstantIsHiddenAndKept() {
+        dublin.doc.write(Lamps(listOf(Lamp(1, Colour.RED), Lamp(2, Colour.RED))))
+        dublin.doc.update { it.at("lamps", "2", "colour").assign("GREEN") }
+        assertEquals(Lamps(listOf(Lamp(1, Colour.RED))), dublin.doc.read<Lamps>())
+
+        dublin.doc.update<Lamps> { Lamps(emptyList()) }
+        assertEquals(listOf(listOf("lamps", "2")), dublin.doc.hiddenParts(Lamps::class.java).keys.map { it.names() })
+    }
+
+    @Test
+    fun aFlowShowsAChangeThatEqualsIgnores() = runBlocking<Unit> {
+        dublin.doc.write(Ticket(1, "open"))
+        val seen = dublin.doc.watch<Ticket>().onEach { dublin.doc.write(Ticket(1, "closed")) }.take(2)
+
+        assertEquals(listOf("open", "closed"), withTimeout(2.minutes) { seen.map { it!!.state }.toList() })
+    }
+
+    @Test
+    fun theLawsHoldForDataClasses() {
+        for (type in listOf(Profile::class, Form::class, Firm::class, Wrapped::class, Ticket::class, Book::class)) {
+            val laws = RecordLaws.of(type.java)
+            (0L until 30L).forEach(laws::check)
+        }
+        assertEquals("KeepsBothEdits", assertThrows<LawViolation> { RecordLaws.of(Specific::class.java).check() }.law())
+    }
+
+    @Test
+    fun unchangedItemsAreTheSameObjects_unlessTheyHaveAVar() {
+        dublin.doc.write(Book(Page(Tick(1), null, listOf(Tick(2))), Page(Step("a", "up"), null, listOf(Step("b", "down")))))
+        val first = dublin.doc.read<Book>()
+        first.ticks.first.done = true
+        first.ticks.all[0].done = true
+        dublin.doc.update<Book> { it.copy(steps = it.steps.copy(all = it.steps.all + Step("c", "out"))) }
+        val second = dublin.doc.read<Book>()
+
+        assertEquals(Page(Tick(1), null, listOf(Tick(2))), second.ticks)
+        assertSame(first.steps.all[0], second.steps.all[0])
     }
 
     @Test
