@@ -199,7 +199,9 @@ public final class Reissuing {
                     () -> CausalContext.of(at.present())
                             .minus(source.names.of(CausalContext.of(at.after())))
                             .minus(hasDefaults(at.before()) ? CausalContext.empty() : source.unseen)));
-            if (purpose == Purpose.HOLD_BACK) { // the first attempt did not have the held-back edits that keep all their content
+            if (purpose
+                    == Purpose.HOLD_BACK) { // the first attempt did not have the held-back edits that keep all their
+                // content
                 CausalContext.of(at.present())
                         .minus(source.names.of(CausalContext.of(at.after())))
                         .forEachInterval(this::removeIfHeldBack);

@@ -97,9 +97,11 @@ final class HeldBack {
                 waiting.add(entry.origin());
                 notTaken.add(entry.origin());
             }
-            if (entry.isTooLarge() && candidates.stream().anyMatch(work -> work.identity().equals(entry.origin()))) {
+            if (entry.isTooLarge()
+                    && candidates.stream().anyMatch(work -> work.identity().equals(entry.origin()))) {
                 Track track = backlog.track;
-                boolean unused = explain(track, Set.of(entry.origin()), UploadParts.tooLarge(track.client, entry.bytes()));
+                boolean unused =
+                        explain(track, Set.of(entry.origin()), UploadParts.tooLarge(track.client, entry.bytes()));
             }
         }
         return due;
