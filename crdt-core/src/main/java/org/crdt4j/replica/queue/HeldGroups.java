@@ -55,6 +55,7 @@ final class HeldGroups<R> {
             ReplicaId origin = run.get(0).push.origin();
             if (earlier.contains(origin)
                     && !ended.contains(origin)
+                    && !verdicts.released.contains(origin)
                     && run.stream().allMatch(each -> stays(each, unsettled))) {
                 staying.addAll(run);
                 continue;

@@ -208,7 +208,7 @@ public final class Reissuer<R> {
     /* A group that has lost content may have lost its cause too. So it waits, and is held back again if it has to be. */
     private boolean holdBack(List<QueuedEntry<R>> group, List<Piece<R>> pieces) {
         Lane lane = Lane.of(Purpose.HOLD_BACK, identities.get());
-        boolean isWhole = true;
+        boolean staysHeld = group.stream().noneMatch(entry -> verdicts.released.contains(entry.push.origin()));
         for (QueuedEntry<R> entry : group) {
             Attempt attempt = entry.issue(lane);
             if (!attempt.isPossible()) {
@@ -217,14 +217,14 @@ public final class Reissuer<R> {
             CausalContext removers = removersOf(entry, attempt);
             CausalContext rest = move(entry, lane.push(attempt.keep()));
             if (attempt.hasLostContent()) {
-                isWhole = false;
+                staysHeld = false;
                 boolean needsOriginal = !removers.isEmpty() && !entry.isIn(verdicts.reduced);
                 losses.computeIfAbsent(new Loss(rest, removers, needsOriginal), any -> new ArrayList<>())
                         .add(entry);
             }
         }
         additions.addAll(lane.pushes);
-        if (isWhole && !lane.pushes.isEmpty()) {
+        if (staysHeld && !lane.pushes.isEmpty()) {
             pieces.add(piece(group, lane.pushes));
         }
         return true;

@@ -3,9 +3,11 @@ package org.crdt4j.replica.queue;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
@@ -54,6 +56,7 @@ public final class Verdicts<R> {
     final List<CausalContext> links = new ArrayList<>();
     final MutableCausalContext joining = new MutableCausalContext();
     final Map<ReplicaId, Verdict<R>> earlier = new HashMap<>();
+    final Set<ReplicaId> released = new HashSet<>();
     final Map<String, Verdict<R>> byObject = new HashMap<>();
     final List<byte[]> otherDefaults = new ArrayList<>();
 
@@ -101,6 +104,11 @@ public final class Verdicts<R> {
     /** Names an identity to which an earlier step has moved the entries that it held back. They stay where they are if they can. */
     public void keepHolding(ReplicaId identity, R reason) {
         earlier.put(identity, new Verdict<>(Outcome.HELD_BACK, reason));
+    }
+
+    /** Lets the entries of such an identity wait again, because a cause has ended. A later step holds back those that have another one. */
+    public void release(ReplicaId identity) {
+        released.add(identity);
     }
 
     /** Drops the entries of such an identity. Entries that need them are set aside. */

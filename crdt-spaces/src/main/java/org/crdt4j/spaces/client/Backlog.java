@@ -128,10 +128,10 @@ final class Backlog {
                 : waiting.stream().allMatch(Entry::isEmpty);
     }
 
-    /** Returns whether some work is discarded, or whether a waiting entry cannot go up before what is held back. */
+    /** Returns whether some work is discarded or unblocked, or whether a waiting entry cannot go up before what is held back. */
     boolean isOutOfOrder() {
         Set<String> onRefusedContent = track.heldBack.objectsOfRefusedContent().keySet();
-        return held.stream().anyMatch(Work::isDiscarded)
+        return held.stream().anyMatch(work -> work.isDiscarded() || track.heldBack.isUnblocked(work))
                 || waiting.stream()
                         .anyMatch(entry -> held.stream().anyMatch(work -> buildsOn(entry, work))
                                 || !Collections.disjoint(entry.objects(), onRefusedContent));
@@ -153,6 +153,7 @@ final class Backlog {
                 verdicts.keepHolding(work.identity(), work.reason());
             }
         }
+        held.stream().filter(track.heldBack::isUnblocked).forEach(work -> verdicts.release(work.identity()));
         /* Only the server knows which values have a class that it lacks. */
         Set<ReplicaId> ofClasses = identitiesOf(held.stream()
                 .filter(work -> work.reason().kind() == SyncReason.Kind.CONFLICTING_CLASSES)

@@ -30,6 +30,9 @@ final class HeldBack {
     /* the identities that are not tried again before the next pause or connection */
     private final Set<ReplicaId> notTaken = new HashSet<>(0);
 
+    /* the objects whose initial content was refused until a moment ago */
+    private final Set<String> unblocked = new HashSet<>(0);
+
     private int pauses;
     private boolean isPausing;
 
@@ -55,7 +58,22 @@ final class HeldBack {
 
     /** Forgets the refusals of the initial content in a version, because the server has it or the device has given it up. */
     void forgetContentIn(VersionVector version) {
-        initial.keySet().removeIf(identity -> version.get(identity) > 0);
+        initial.forEach((identity, refused) -> {
+            if (version.get(identity) > 0) {
+                initial.remove(identity);
+                unblocked.addAll(refused.content.objects());
+            }
+        });
+    }
+
+    /** Returns whether some work may have been held back for initial content that has stopped being in its way. */
+    boolean isUnblocked(Work work) {
+        return work.isHeldBack() && !Collections.disjoint(work.objects(), unblocked);
+    }
+
+    /** Records that such work is waiting again, or that there is none. */
+    void released() {
+        unblocked.clear();
     }
 
     /** Returns why initial content or some of the work of the space is held back, or null if nothing is. Thread-safe. */

@@ -66,6 +66,7 @@ final class Step {
             throw new Postponed();
         }
         verdicts = backlog.verdicts();
+        track.heldBack.released();
         originals = new Originals(backlog, verdicts);
         log = new DeviceLog(client.spaces.deviceStore(), backlog.loaded, client.spaces.settings());
     }

@@ -76,6 +76,7 @@ final class UploadParts {
         track.heldBack.forgetContentIn(backlog.droppedContent());
         List<Entry> tooLarge = backlog.waiting(Entry::isTooLarge);
         if (tooLarge.isEmpty() && !backlog.isOutOfOrder()) {
+            track.heldBack.released();
             return Optional.of(parts(false));
         }
         SyncReason reason =
