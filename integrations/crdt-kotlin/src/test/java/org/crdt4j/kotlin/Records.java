@@ -22,7 +22,11 @@ public final class Records {
 
     public record Point(String to, String from, int stops, String note, List<Long> times) {}
 
-    public record Address(String city, int floor) {}
+    public record Address(String city, int floor) {
+        public Address {
+            Objects.requireNonNull(city); // as in Kotlin
+        }
+    }
 
     public record Step(String id, String title, boolean done) {}
 

@@ -258,14 +258,18 @@ class DocumentsTest {
     }
 
     @Test
-    fun whatARemovalLeavesBesideAnEditByPathIsAbsent() {
+    fun whatARemovalLeavesBesideAnEditByPathIsAbsentAndKeptUntilItIsRemoved() {
         madrid.doc.update { it.at("floor").assign(2) }
         assertNull(madrid.doc.find<Address>())
+        assertThrows<IllegalStateException> { madrid.doc.write(Address("Bray")) }
+        madrid.doc.delete()
         madrid.doc.write(Address("Bray"))
         assertEquals(Address("Bray"), madrid.doc.find<Address>())
 
         dublin.doc.update { it.at("home", "floor").assign(2) }
         assertEquals(Shelf(), dublin.doc.read<Shelf>())
+        assertThrows<IllegalStateException> { dublin.doc.update<Shelf> { it.copy(home = Address("Bray")) } }
+        dublin.doc.update { it.at("home").remove() }
         dublin.doc.update<Shelf> { it.copy(home = Address("Bray")) }
         assertEquals(Address("Bray"), dublin.doc.read<Shelf>().home)
     }
