@@ -2,6 +2,7 @@
 package org.crdt4j.map;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore.Owner;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
@@ -368,6 +370,9 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         if (!hidden.isEmpty() || !allWatched) {
             return Optional.of(0L);
         }
+        while (!queue.isEmpty() && watches.get(queue.element().key) != queue.element()) {
+            queue.remove(); // its write was superseded
+        }
         return Optional.ofNullable(queue.peek())
                 .map(next -> next.deadline - replicaContext().monotonicNanos());
     }
@@ -382,21 +387,48 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
      */
     @InternalApi
     public ExpiringMap<K, V> resume(long nowMillis, long skewMillis, DotCover known) {
+        ReplicaId self = replicaContext().replica();
+        return age((write, written, counted) -> known.covers(write.replica(), write.counter())
+                ? 0
+                : nowMillis - written - (write.replica().equals(self) ? 0 : skewMillis));
+    }
+
+    /**
+     * Asks for the age of each entry that has not expired, and shortens the leases of those that are older than this object has counted.
+     *
+     * @return this map
+     */
+    @InternalApi
+    public ExpiringMap<K, V> age(LeaseAging aging) {
+        watchExisting();
         long now = replicaContext().monotonicNanos();
-        watches.replaceAll((key, watch) -> {
-            DotFun<Stamped<Leased<V>>> writes = store().get(key);
-            if (watch.expired || known.covers(watch.write.replica(), watch.write.counter())) {
-                return watch;
+        List<Watch<K>> shortened = new ArrayList<>(0);
+        for (Watch<K> watch : watches.values()) {
+            DotFun<Stamped<Leased<V>>> writes = store().get(watch.key);
+            Optional<Leased<V>> present = LastWriterWins.value(writes);
+            if (!watch.expired && present.isPresent()) {
+                long lease = present.get().leaseMillis();
+                long counted = lease + Math.floorDiv(now - watch.deadline, NANOS_PER_MILLI);
+                long passed = aging.passedMillis(
+                        watch.write, LastWriterWins.latest(writes).millis(), counted);
+                if (Math.min(lease, passed) > counted) {
+                    shortened.add(
+                            new Watch<>(watch.key, watch.write, now + Math.max(0, lease - passed) * NANOS_PER_MILLI));
+                }
             }
-            long since = Math.max(0, nowMillis - LastWriterWins.latest(writes).millis());
-            long passed = Math.max(0, since - (isOwn(watch) ? 0 : skewMillis));
-            long lease = LastWriterWins.value(writes).map(Leased::leaseMillis).orElse(0L);
-            long deadline = now + Math.max(0, lease - passed) * NANOS_PER_MILLI;
-            return deadline - watch.deadline < 0 ? new Watch<>(key, watch.write, deadline) : watch;
-        });
-        queue.clear();
-        queue.addAll(watches.values());
+        }
+        shortened.forEach(watch -> watches.put(watch.key, watch));
+        queue.addAll(shortened);
+        dropOutdated();
         return this;
+    }
+
+    private void watchExisting() {
+        if (!allWatched) {
+            store().forEach(this::watch);
+            unwatched = null;
+            allWatched = true;
+        }
     }
 
     private boolean isOwn(Watch<K> watch) {
@@ -436,9 +468,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
             unwatched = new Unwatched<>(frozenStore(), now);
         } else if (unwatched != null
                 && now - unwatched.sinceNanos >= shortestLease(unwatched.entries) * NANOS_PER_MILLI) {
-            store().forEach(this::watch);
-            unwatched = null;
-            allWatched = true;
+            watchExisting();
         }
         if (watches.size() > store().size()) {
             watches.keySet().retainAll(store().keys());

@@ -119,7 +119,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Updates updates;
     private final Upkeep upkeep;
     private final Mending mending;
-    private final Expiry expiry;
+    final Expiry expiry;
     private final Reclaiming reclaiming;
     private final ClockCorrection clock;
     final LiveObjects objects;
@@ -172,7 +172,16 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
         ForgetAfter forgetting = builder.forgetting();
         long notesKeptMillis = forgetting == null ? Long.MAX_VALUE : forgetting.millis();
-        expiry = new Expiry(state, updates, lookup, listeners, journal, time, builder.timesToLive, notesKeptMillis);
+        expiry = new Expiry(
+                state,
+                updates,
+                lookup,
+                listeners,
+                journal,
+                time,
+                builder.timesToLive,
+                notesKeptMillis,
+                builder.role != ReplicaBuilder.Role.INDEPENDENT);
         mending = new Mending(state, updates, listeners);
         Upkeep lateChanges = builder.role == ReplicaBuilder.Role.COPY
                 ? Upkeep.NONE
@@ -627,7 +636,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /* makes the replica ready to answer, and returns the complete version */
     private VersionVector prepare(VersionVector seen) {
         Objects.requireNonNull(seen, "seen");
-        upkeep.beforeDeltas();
+        upkeep.beforeDeltas(seen);
         return state.received().complete(seen);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
@@ -130,7 +132,8 @@ public final class ReplicaLog {
     }
 
     /**
-     * Joins consecutive pushes of one origin on the same few objects into one push. Takes no lock, and uses only the codec and the types of the replica.
+     * Joins consecutive pushes of one origin on the same few objects into one push. Takes no lock, and calls no code of the application: pushes with its classes or
+     * types stay as they are.
      *
      * @param messages any messages; no peer may depend on a part of a run
      * @return messages with the same effect, without the states in between
@@ -155,7 +158,8 @@ public final class ReplicaLog {
 
     private void moveJoined(List<Message.AnyPush> run, List<byte[]> target) {
         int most = Math.min(JOINED_BYTES, state.codec().limits().maxMessageBytes());
-        for (Message.AnyPush push : new PushJoin(state.codec(), unreadable.types()).join(run, most)) {
+        for (Message.AnyPush push :
+                PushJoin.ofLibrary(state.codec().limits(), unreadable.types()).join(run, most)) {
             target.add(state.codec().encode(MessageFormat.INSTANCE, push));
         }
         run.clear();
@@ -168,6 +172,42 @@ public final class ReplicaLog {
     /** Says that all beyond a version came from an export, so that its leases count from the times of their writes. */
     public void imported(VersionVector before) {
         replica.imported(before);
+    }
+
+    /**
+     * Says that the replica was filled from a log, so that its leases count from the times of their writes.
+     *
+     * @param lastCommitMillis the time of the last entry of the log, or {@link Long#MAX_VALUE} if it is not known
+     */
+    @InternalApi
+    public void loaded(long lastCommitMillis) {
+        lock.reading(() -> {
+            replica.expiry.resume(DotCover.NONE, lastCommitMillis);
+            return true;
+        });
+    }
+
+    /**
+     * Returns the milliseconds before which nothing expires, or {@link Long#MAX_VALUE} if nothing can expire. Unlike other methods, it may be
+     * called by the log that gets an event.
+     */
+    @InternalApi
+    public long millisUntilExpiry() {
+        synchronized (lock.lock) {
+            return replica.expiry.millisUntilDue();
+        }
+    }
+
+    /** Returns the wall clock of some settings. */
+    @InternalApi
+    public static Clock clock(ReplicaBuilder settings) {
+        return settings.time;
+    }
+
+    /** Returns the times to live of some settings, by prefix. */
+    @InternalApi
+    public static Map<String, Duration> timesToLive(ReplicaBuilder settings) {
+        return Map.copyOf(settings.timesToLive);
     }
 
     /** Says which replicas this one continues without loss. The undo history of a handle ends when it meets a replica with another number. */

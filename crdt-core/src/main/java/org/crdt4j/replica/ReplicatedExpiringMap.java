@@ -18,7 +18,7 @@ import org.crdt4j.map.ExpiringMap;
  * entries are removed at all replicas. Without a node, call {@link Replica#expire} at intervals. Thread-safe. See
  * {@link ExpiringMap}.
  *
- * <p>A new replica gives each entry a whole lease, but the older replicas remove it on time.
+ * <p>A new replica learns from its peers how much of each lease has passed, so replacing replicas does not keep an entry alive.
  *
  * @param <K> the keys; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  * @param <V> the values; they must be immutable, and of a class that the codec knows

@@ -2,6 +2,7 @@
 package org.crdt4j.replica.compaction;
 
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
@@ -46,7 +47,7 @@ public final class TraceWarning implements Upkeep {
     }
 
     @Override
-    public void beforeDeltas() {
+    public void beforeDeltas(VersionVector seen) {
         beforeDigest();
     }
 

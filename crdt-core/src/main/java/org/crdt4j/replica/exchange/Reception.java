@@ -127,8 +127,8 @@ public final class Reception {
             refusedByPeers.receive(notice);
             return Reactions.NOTHING;
         }
-        if (message instanceof Message.Pull) {
-            upkeep.beforeAnswer();
+        if (message instanceof Message.Pull pull) {
+            upkeep.beforeAnswer(pull.version());
         }
         Consumer<Message> store = journal.keepsNothing()
                 ? applied -> {}

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,23 @@ final class Deadlines<K> {
         if (deadline != null && !own.remove(deadline)) {
             ofOthers.remove(deadline);
         }
+    }
+
+    Set<K> keys() {
+        return Collections.unmodifiableSet(byKey.keySet());
+    }
+
+    /** Returns the deadline of a key; {@link Long#MAX_VALUE} if it has none. */
+    long of(K key) {
+        Deadline<K> deadline = byKey.get(key);
+        return deadline == null ? Long.MAX_VALUE : deadline.at;
+    }
+
+    /** Returns the earliest deadline; {@link Long#MAX_VALUE} if there is none. */
+    long earliest() {
+        return Math.min(
+                own.isEmpty() ? Long.MAX_VALUE : own.first().at,
+                ofOthers.isEmpty() ? Long.MAX_VALUE : ofOthers.first().at);
     }
 
     /** Removes and returns a key that is due; null if there is none. */

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.map.LeaseAging;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.journal.Journal;
@@ -19,6 +20,7 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaCounters;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
@@ -37,6 +39,8 @@ public final class Expiry implements Upkeep {
 
     private static final long NANOS_BETWEEN_PAGES = TimeUnit.MINUTES.toNanos(1);
 
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
     private static final double SHORTEST_GRACE_NANOS = 0.25e9;
     private static final double LONGEST_GRACE_NANOS = 2e9;
 
@@ -46,12 +50,16 @@ public final class Expiry implements Upkeep {
     private final ReplicaSettings settings;
     private final LocalIdentity identity;
     private final ReplicaCounters counters;
+    private final Received received;
     private final Journal journal;
     private final Clock time;
     private final long origin;
     private final Leases leases;
     private final NestedLeases nested;
     private final Contact contact;
+
+    /* null for the replica of a host, which gets its entries from a log and not from a peer */
+    private final @Nullable LeaseAges ages;
 
     /* the longest prefix first */
     private final List<Lifetime> lifetimes;
@@ -66,6 +74,9 @@ public final class Expiry implements Upkeep {
     private long lastOwnEvent;
     private boolean isDriven;
 
+    /* whether any object has ever had leases or a time to live */
+    private boolean hasExpiringData;
+
     /* the changes since the last round; a round does more than that, so it keeps up however rare rounds are */
     private int changes;
 
@@ -78,10 +89,12 @@ public final class Expiry implements Upkeep {
             Journal journal,
             Clock time,
             Map<String, Duration> timesToLive,
-            long notesKeptMillis) {
+            long notesKeptMillis,
+            boolean isHosted) {
         this.settings = state.settings();
         this.identity = state.identity();
         this.counters = state.counters();
+        this.received = state.received();
         this.journal = journal;
         this.time = time;
         origin = settings.monotonicNanos();
@@ -89,9 +102,13 @@ public final class Expiry implements Upkeep {
         nested = new NestedLeases(state.objects(), identity, updates);
         contact = new Contact(identity, state.received(), state.counters());
         log = new ExpiryLog(state.objects(), identity, updates, time, notesKeptMillis);
-        rescue = timesToLive.isEmpty()
-                ? null
-                : new Rescue(state, log, new Reviver(identity, updates, lookup, listeners, log));
+        ages = isHosted ? null : new LeaseAges(state, updates, this::age);
+        if (timesToLive.isEmpty()) {
+            rescue = null;
+        } else {
+            OwnWrites own = new OwnWrites(state, updates);
+            rescue = new Rescue(state, log, own, new Reviver(identity, own, updates, lookup, listeners, log));
+        }
         lifetimes = timesToLive.entrySet().stream()
                 .map(rule -> new Lifetime(rule.getKey(), rule.getValue(), state.objects(), updates, log, time))
                 .sorted(Comparator.comparingInt((Lifetime each) -> -each.prefix.length())
@@ -106,8 +123,7 @@ public final class Expiry implements Upkeep {
     /** Must be called after recovery, with the most by which the clocks of two replicas may differ. */
     public void opened(Duration maxSkew) {
         skewMillis = TimeUnit.MILLISECONDS.convert(maxSkew);
-        leases.resume(time.millis(), skewMillis, DotCover.NONE);
-        nested.resume(time.millis(), skewMillis, DotCover.NONE);
+        resume(DotCover.NONE, Long.MAX_VALUE);
         changes = 0;
         if (rescue != null) {
             rescue.opened();
@@ -117,10 +133,46 @@ public final class Expiry implements Upkeep {
     /** Must be called after an import, with the objects that it has changed and the version before. A file may be as old as a storage. */
     public void imported(Collection<ObjectEntry<?, ?, ?>> entries, VersionVector before) {
         entries.forEach(this::followLeases);
-        leases.resume(time.millis(), skewMillis, before);
-        nested.resume(time.millis(), skewMillis, before);
+        resume(before, Long.MAX_VALUE);
         leases.run(now(), Long.MAX_VALUE);
-        beforeAnswer();
+        removeExpiredEntries();
+    }
+
+    /**
+     * Lets the leases count from the times of their writes. The clock of another author may have been behind.
+     *
+     * @param known the writes whose leases stay as they are
+     * @param arrivedByMillis a time by which all writes are known to have been made, or {@link Long#MAX_VALUE}
+     */
+    public void resume(DotCover known, long arrivedByMillis) {
+        age((write, written, counted) -> {
+            boolean isOwn = write.replica().equals(identity.id());
+            long allowance = isOwn || arrivedByMillis < written ? 0 : Math.min(skewMillis, arrivedByMillis - written);
+            return known.covers(write.replica(), write.counter())
+                    ? 0
+                    : Math.max(0, time.millis() - written) - allowance;
+        });
+        if (ages != null) {
+            ages.aged();
+        }
+    }
+
+    private void age(LeaseAging aging) {
+        leases.age(aging);
+        nested.age(aging, now());
+    }
+
+    /** Returns the milliseconds, rounded up, before which nothing expires; {@link Long#MAX_VALUE} if nothing can expire. It makes no event. */
+    public long millisUntilDue() {
+        if (!hasExpiringData) {
+            return Long.MAX_VALUE;
+        }
+        long now = now();
+        long earliest = Math.min(leases.earliest(now), nested.earliest());
+        for (Lifetime lifetime : lifetimes) {
+            earliest = Math.min(earliest, lifetime.earliest());
+        }
+        return earliest == Long.MAX_VALUE ? earliest : -Math.floorDiv(Math.min(0, now - earliest), NANOS_PER_MILLI);
     }
 
     private void beforeJoin(ObjectEntry<?, ?, ?> entry) {
@@ -144,6 +196,12 @@ public final class Expiry implements Upkeep {
         } else if (NestedLeases.areIn(entry)) {
             nested.changed(entry.name(), now());
             changes++;
+        } else {
+            return;
+        }
+        hasExpiringData = true;
+        if (ages != null) {
+            ages.changed(now());
         }
     }
 
@@ -151,6 +209,7 @@ public final class Expiry implements Upkeep {
         followLeases(entry);
         Lifetime lifetime = lifetimeOf(entry);
         if (lifetime != null) {
+            hasExpiringData = true;
             lifetime.changed(entry, now(), isOwnChange(entry));
             changes++;
         } else if (rescue != null && ExpiryLog.isPage(entry)) {
@@ -184,6 +243,9 @@ public final class Expiry implements Upkeep {
 
     @Override
     public void afterMessage() {
+        if (ages != null && hasExpiringData) {
+            ages.apply();
+        }
         if (rescue != null) {
             rescue.run(now(), takesPart());
         }
@@ -227,9 +289,16 @@ public final class Expiry implements Upkeep {
         }
     }
 
-    /** Removes the expired entries without a grace: the receiver would give them a whole lease. */
     @Override
-    public void beforeAnswer() {
+    public void beforeAnswer(VersionVector seen) {
+        removeExpiredEntries();
+        if (ages != null && hasExpiringData && takesPart()) {
+            ages.recordFor(received.complete(seen), now());
+        }
+    }
+
+    /* There is no grace, since a receiver might give these entries a whole lease. */
+    private void removeExpiredEntries() {
         if (takesPart()) {
             leases.run(now(), 0);
             nested.run(now(), 0, Integer.MAX_VALUE);
@@ -237,8 +306,8 @@ public final class Expiry implements Upkeep {
     }
 
     @Override
-    public void beforeDeltas() {
-        beforeAnswer();
+    public void beforeDeltas(VersionVector seen) {
+        beforeAnswer(seen);
     }
 
     /** Removes a portion of what has expired, without waiting for other replicas; returns whether more may be left. */
@@ -264,7 +333,7 @@ public final class Expiry implements Upkeep {
             return;
         }
         try {
-            beforeAnswer();
+            removeExpiredEntries();
             lifetimes.forEach(lifetime -> lifetime.record(now()));
         } catch (RuntimeException failure) {
             LOGGER.log(

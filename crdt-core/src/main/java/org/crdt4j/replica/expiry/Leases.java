@@ -7,9 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.crdt4j.causality.DotCover;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.map.LeaseAging;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.write.Updates;
@@ -32,18 +32,29 @@ final class Leases {
         changed.add(name);
     }
 
-    /** Shortens the leases in the changed maps by the time that has passed since their writes, unless these were known. */
-    void resume(long nowMillis, long skewMillis, DotCover known) {
+    /** Applies an aging to all entries. */
+    void age(LeaseAging aging) {
+        next.keys().forEach(this::changed);
         for (String name : changed) {
-            find(name).ifPresent(entry -> entry.hold(map -> map.resume(nowMillis, skewMillis, known)));
+            find(name).ifPresent(entry -> entry.hold(map -> map.age(aging)));
         }
     }
 
-    void run(long now, long grace) {
+    /** Returns the earliest end of a lease; {@link Long#MAX_VALUE} if there is no entry. */
+    long earliest(long now) {
+        scheduleChanged(now);
+        return next.earliest();
+    }
+
+    private void scheduleChanged(long now) {
         if (!changed.isEmpty()) {
             changed.forEach(name -> schedule(name, now));
             changed = Collections.emptySet();
         }
+    }
+
+    void run(long now, long grace) {
+        scheduleChanged(now);
         List<String> due = new ArrayList<>();
         for (String name = next.poll(now, 0); name != null; name = next.poll(now, 0)) {
             due.add(name);

@@ -40,6 +40,9 @@ final class Lifetime {
     /* the last change of each object whose deadline is out of date */
     private final Map<String, Change> changed = new LinkedHashMap<>();
 
+    /* none of these objects expires before this time */
+    private long earliestOfChanged;
+
     /* the events whose age is not recorded yet; the first of them, and when these were found */
     private VersionVector unrecorded = VersionVector.empty();
     private VersionVector firstUnrecorded = VersionVector.empty();
@@ -58,6 +61,8 @@ final class Lifetime {
 
     void changed(ObjectEntry<?, ?, ?> entry, long now, boolean isOwn) {
         if (entry instanceof DottedEntry<?, ?, ?>) {
+            long earlier = changed.isEmpty() ? Long.MAX_VALUE : earliestOfChanged;
+            earliestOfChanged = earlier == Long.MAX_VALUE && !isVacant(entry) ? now + nanos : earlier;
             changed.put(entry.name(), new Change(now, isOwn));
         } else if (entry.isReadable() && !hasWarned) {
             hasWarned = true;
@@ -89,6 +94,15 @@ final class Lifetime {
         return left == 0 || !changed.isEmpty();
     }
 
+    /** Returns a time before which no object expires; {@link Long#MAX_VALUE} if there is no object. */
+    long earliest() {
+        return Math.min(deadlines.earliest(), changed.isEmpty() ? Long.MAX_VALUE : earliestOfChanged);
+    }
+
+    private static boolean isVacant(ObjectEntry<?, ?, ?> entry) {
+        return entry.hold(live -> live instanceof CausalCrdt<?, ?> causal && causal.isVacant());
+    }
+
     private boolean isVisible(ObjectEntry<?, ?, ?> entry) {
         objects.fingerprints().ofVisible(); // brings the entry up to date
         return entry instanceof DottedEntry<?, ?, ?> && entry.isVisible();
@@ -100,9 +114,7 @@ final class Lifetime {
             Map.Entry<String, Change> next = changes.next();
             List<ObjectEntry<?, ?, ?>> entries =
                     objects.named(next.getKey()); // several types under a name expire together
-            if (entries.stream()
-                    .allMatch(entry ->
-                            entry.hold(live -> live instanceof CausalCrdt<?, ?> causal && causal.isVacant()))) {
+            if (entries.stream().allMatch(Lifetime::isVacant)) {
                 deadlines.cancel(next.getKey());
             } else {
                 Change change = next.getValue();

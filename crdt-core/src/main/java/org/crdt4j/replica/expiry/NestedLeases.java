@@ -6,16 +6,14 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongBiFunction;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
-import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.Crdt;
@@ -23,6 +21,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.LeaseAging;
 import org.crdt4j.map.Leased;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.replica.store.LocalIdentity;
@@ -37,9 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings({"unchecked", "rawtypes"}) // the depth of the stores is only known at run time
 final class NestedLeases {
-
-    /* in place of the time that has passed, for a lease that keeps its deadline */
-    private static final long UNCHANGED = -1;
 
     /* an entry: its object, and its key at each level */
     private record Place(String object, List<Object> keys) {
@@ -78,19 +74,31 @@ final class NestedLeases {
         changed.put(name, now);
     }
 
-    /** Shortens the leases in the changed objects by the time that has passed since their writes, unless these were seen before. */
-    void resume(long nowMillis, long skewMillis, DotCover seen) {
-        Map<String, Long> resumed = changed;
-        follow((write, time) -> 0);
-        ToLongBiFunction<Dot, HybridTimestamp> passed = (write, time) -> seen.covers(write.replica(), write.counter())
-                ? UNCHANGED
-                : Math.max(0, Math.max(0, nowMillis - time.millis()) - (isOwn(write) ? 0 : skewMillis));
-        resumed.forEach((name, at) -> compare(new Place(name, List.of()), null, known.get(name), at, passed));
+    /** Applies an aging to all entries. */
+    void age(LeaseAging aging, long now) {
+        follow();
+        for (Place place : List.copyOf(deadlines.keys())) {
+            DotFun<Stamped<Leased<Object>>> writes = (DotFun) Objects.requireNonNull(writesAt(place));
+            long lease = LastWriterWins.value(writes).orElseThrow().leaseMillis();
+            long counted = lease + Math.floorDiv(now - deadlines.of(place), TimeUnit.MILLISECONDS.toNanos(1));
+            long passed = aging.passedMillis(
+                    newest(writes), LastWriterWins.latest(writes).millis(), counted);
+            if (Math.min(lease, passed) > counted) {
+                deadlines.set(
+                        place, now + TimeUnit.MILLISECONDS.toNanos(Math.max(0, lease - passed)), isOwn(newest(writes)));
+            }
+        }
+    }
+
+    /** Returns the earliest end of a lease; {@link Long#MAX_VALUE} if there is no entry. */
+    long earliest() {
+        follow();
+        return deadlines.earliest();
     }
 
     /** Removes up to a number of entries; returns whether more may be due. */
     boolean run(long now, long grace, int most) {
-        follow((write, time) -> 0);
+        follow();
         for (int left = most; left > 0; left--) {
             Place due = deadlines.poll(now, grace);
             if (due == null) {
@@ -101,7 +109,7 @@ final class NestedLeases {
         return true;
     }
 
-    private void follow(ToLongBiFunction<Dot, HybridTimestamp> millisPassed) {
+    private void follow() {
         if (changed.isEmpty()) {
             return;
         }
@@ -109,33 +117,23 @@ final class NestedLeases {
         changed.forEach((name, at) -> {
             DotMap store = find(name).map(entry -> (DotMap) entry.content()).orElse(DotMap.empty());
             DotMap before = store.isEmpty() ? known.remove(name) : known.put(name, store);
-            compare(new Place(name, List.of()), before, store, at, millisPassed);
+            compare(new Place(name, List.of()), before, store, at);
         });
         changed = Collections.emptyMap();
     }
 
-    private void compare(
-            Place place,
-            @Nullable Object before,
-            @Nullable Object after,
-            long at,
-            ToLongBiFunction<Dot, HybridTimestamp> millisPassed) {
+    private void compare(Place place, @Nullable Object before, @Nullable Object after, long at) {
         if (before instanceof DotFun || after instanceof DotFun) {
             DotFun<Stamped<Leased<Object>>> writes = (DotFun) after;
             Optional<Leased<Object>> leased = LastWriterWins.value(writes);
             if (writes == null || leased.isEmpty()) {
                 deadlines.cancel(place);
             } else if (!(before instanceof DotFun earlier && newest(earlier).equals(newest(writes)))) {
-                long passed = millisPassed.applyAsLong(newest(writes), LastWriterWins.latest(writes));
-                long left = Math.max(0, leased.get().leaseMillis() - passed);
-                if (passed != UNCHANGED) {
-                    deadlines.set(place, at + TimeUnit.MILLISECONDS.toNanos(left), isOwn(newest(writes)));
-                }
+                deadlines.set(
+                        place, at + TimeUnit.MILLISECONDS.toNanos(leased.get().leaseMillis()), isOwn(newest(writes)));
             }
         } else {
-            mapIn(before)
-                    .forEachDifference(
-                            mapIn(after), (key, was, is) -> compare(place.below(key), was, is, at, millisPassed));
+            mapIn(before).forEachDifference(mapIn(after), (key, was, is) -> compare(place.below(key), was, is, at));
         }
     }
 
@@ -151,13 +149,17 @@ final class NestedLeases {
         return write.replica().equals(identity.id());
     }
 
-    /* An update of the child would also keep its key in the outer map alive against a concurrent removal. */
-    private void remove(ObjectEntry<?, ?, ?> entry, Place place) {
+    private @Nullable Object writesAt(Place place) {
         Object writes = known.get(place.object);
         for (Object key : place.keys) {
             writes = mapIn(writes).get(key);
         }
-        if (writes instanceof DotFun<?> seen) {
+        return writes;
+    }
+
+    /* An update of the child would also keep its key in the outer map alive against a concurrent removal. */
+    private void remove(ObjectEntry<?, ?, ?> entry, Place place) {
+        if (writesAt(place) instanceof DotFun<?> seen) {
             DotMap touched = DotMap.touching(place.keys.get(place.keys.size() - 1), DotFun.empty());
             for (int level = place.keys.size() - 2; level >= 0; level--) {
                 touched = DotMap.touching(place.keys.get(level), new KeyStore(DotSet.empty(), touched));

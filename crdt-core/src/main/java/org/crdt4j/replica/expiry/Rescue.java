@@ -33,12 +33,14 @@ final class Rescue {
 
     private final ReplicaState state;
     private final ExpiryLog log;
+    private final OwnWrites own;
     private final Reviver reviver;
     private final Map<Key, Waiting> waiting = new LinkedHashMap<>();
     private boolean isOpen;
     private long visitedAt;
 
-    Rescue(ReplicaState state, ExpiryLog log, Reviver reviver) {
+    Rescue(ReplicaState state, ExpiryLog log, OwnWrites own, Reviver reviver) {
+        this.own = own;
         this.state = state;
         this.log = log;
         this.reviver = reviver;
@@ -51,9 +53,7 @@ final class Rescue {
     /** Must be called before an object with a time to live is joined, also during recovery. */
     void beforeJoin(ObjectEntry<?, ?, ?> entry) {
         VersionVector clock = entry.clock().vector();
-        if (entry instanceof DottedEntry<?, ?, ?> dotted
-                && clock.origins().stream()
-                        .anyMatch(origin -> origin.id() == state.id().id())) {
+        if (entry instanceof DottedEntry<?, ?, ?> dotted && own.mayBeIn(clock, isOpen)) {
             List<Before> states = waitingFor(new Key(entry.name(), ExpiryLog.typeOf(entry))).states;
             if (!isOpen && isSettled(entry)) {
                 states.clear(); // the journal has what was concluded from them
@@ -70,6 +70,7 @@ final class Rescue {
 
     /** Must be called after recovery. The replica may have stopped before it acted on the last notes. */
     void opened() {
+        own.opened();
         log.reportAll((name, note) -> {
             if (!note.isDeletion()
                     || !hasArrived(note)
@@ -164,7 +165,7 @@ final class Rescue {
         return before.isRecovered()
                 && notes.stream()
                         .anyMatch(note -> !note.isDeletion()
-                                && note.author().id() == state.id().id()
+                                && own.covers(note.author(), note.event().get(note.author()))
                                 && !before.reflects(note));
     }
 

@@ -24,13 +24,21 @@ import org.jspecify.annotations.Nullable;
 final class Reviver {
 
     private final LocalIdentity identity;
+    private final OwnWrites own;
     private final Updates updates;
     private final ObjectLookup lookup;
     private final Listeners listeners;
     private final ExpiryLog log;
 
-    Reviver(LocalIdentity identity, Updates updates, ObjectLookup lookup, Listeners listeners, ExpiryLog log) {
+    Reviver(
+            LocalIdentity identity,
+            OwnWrites own,
+            Updates updates,
+            ObjectLookup lookup,
+            Listeners listeners,
+            ExpiryLog log) {
         this.identity = identity;
+        this.own = own;
         this.updates = updates;
         this.lookup = lookup;
         this.listeners = listeners;
@@ -39,7 +47,7 @@ final class Reviver {
 
     /** Acts on all notes of an object. The entry is null if the replica does not have the object. */
     void act(String name, int type, @Nullable DottedEntry<?, ?, ?> entry, List<Note> notes, Before before) {
-        Verdict verdict = new Verdict(notes, before, identity.id());
+        Verdict verdict = new Verdict(notes, before, identity.id(), own);
         if (entry != null) {
             revive(entry, verdict, before);
         } else if (verdict.hasNews()) {

@@ -25,6 +25,7 @@ final class Verdict {
     private final List<Note> notes;
     private final Before before;
     private final ReplicaId self;
+    private final OwnWrites own;
 
     /* the deletions that the earlier state had not seen */
     private final List<Note> missed;
@@ -41,7 +42,8 @@ final class Verdict {
     private final List<Tally> afterResets;
 
     /** Takes the notes whose events have arrived. */
-    Verdict(List<Note> notes, Before before, ReplicaId self) {
+    Verdict(List<Note> notes, Before before, ReplicaId self, OwnWrites own) {
+        this.own = own;
         this.notes = notes;
         this.before = before;
         this.self = self;
@@ -60,8 +62,7 @@ final class Verdict {
         List<Tally> continued = isConcurrent() ? continuedTallies() : List.of();
         concurrentCounts = concurrentCountsIn(continued).minus(known.dots(Fate.CONCURRENT));
         afterResets = continued.stream()
-                .filter(tally ->
-                        !isOwn(tally.birth().replica()) && !known.afterResets().contains(tally))
+                .filter(tally -> !isOwn(tally) && !known.afterResets().contains(tally))
                 .filter(tally -> known.talliesOf(tally.birth()).stream().anyMatch(tally::follows))
                 .toList();
         report(known);
@@ -85,7 +86,7 @@ final class Verdict {
     private CausalContext concurrentCountsIn(List<Tally> continued) {
         Inventory dots = new Inventory();
         for (Tally tally : continued) {
-            if (isOwn(tally.birth().replica())) {
+            if (isOwn(tally)) {
                 known.talliesOf(tally.birth()).stream()
                         .filter(expired -> expired.to() < tally.to())
                         .mapToLong(Tally::to)
@@ -124,9 +125,7 @@ final class Verdict {
      * Lineage.addAfterReset. */
     private boolean mayCount(Tally expired, @Nullable Tally earlier) {
         return earlier != null
-                && (earlier.from() < expired.to()
-                        || (earlier.from() == expired.to()
-                                && !isOwn(earlier.birth().replica())));
+                && (earlier.from() < expired.to() || (earlier.from() == expired.to() && !isOwn(earlier)));
     }
 
     private static CausalContext expiredIn(Lineage lineage) {
@@ -163,11 +162,12 @@ final class Verdict {
                 .reduce(VersionVector.empty(), VersionVector::join);
         return !missed.isEmpty()
                 && before.clock().origins().stream()
-                        .anyMatch(origin -> isOwn(origin) && before.clock().get(origin) > expired.get(origin));
+                        .anyMatch(origin ->
+                                Math.min(own.lastOf(origin), before.clock().get(origin)) > expired.get(origin));
     }
 
-    private boolean isOwn(ReplicaId origin) {
-        return origin.id() == self.id();
+    private boolean isOwn(Tally tally) {
+        return own.covers(tally.birth().replica(), tally.to());
     }
 
     /** Returns whether a store lacks content of the earlier state that has not expired. */

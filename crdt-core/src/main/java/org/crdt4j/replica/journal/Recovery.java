@@ -240,6 +240,7 @@ public final class Recovery {
     /* the objects are restored before the version: dots that it covers and an object lacks would count as removed */
     private ReplicaId restore(SnapshotReader snapshot, FieldOrders fieldOrders) {
         Head head = head(state.codec(), snapshot);
+        state.identity().setStored(head.id);
         boolean mine = head.id.equals(state.id());
         List<byte[]> meanwhile = new ArrayList<>();
         int objects = 0;

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
@@ -75,7 +76,7 @@ public final class ClockCorrection implements Upkeep {
     }
 
     @Override
-    public void beforeDeltas() {
+    public void beforeDeltas(VersionVector seen) {
         beforeDigest();
     }
 

@@ -86,7 +86,7 @@ public final class Mending implements Upkeep {
     }
 
     @Override
-    public void beforeDeltas() {
+    public void beforeDeltas(VersionVector seen) {
         beforeDigest();
     }
 

@@ -15,6 +15,7 @@ public final class LocalIdentity {
 
     private volatile ReplicaId id;
     private volatile RightsRule rightsRule = RightsRule.NONE;
+    private ReplicaId stored;
     private long lastEvent;
     private long openings;
     private long answersMade;
@@ -26,6 +27,16 @@ public final class LocalIdentity {
 
     LocalIdentity(ReplicaId id) {
         this.id = id;
+        stored = id;
+    }
+
+    /** Returns the identity that the storage had when it was opened; for a new storage, the first identity of this replica. */
+    public ReplicaId stored() {
+        return stored;
+    }
+
+    public void setStored(ReplicaId identity) {
+        stored = identity;
     }
 
     public ReplicaId id() {

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** The types that a replica knows: the built-in ones and those of the application. Thread-safe. */
 public final class KnownTypes {
 
+    /* the one type that another module of the library adds */
+    private static final String YJS = "operations(yjs-document)";
+
     private final SyncRules rules;
     private final Function<String, ? extends Optional<? extends CrdtType<?, ?, ?>>> builtin;
 
@@ -64,6 +67,16 @@ public final class KnownTypes {
     public IncompatibleTypeException unknown(String name) {
         return new IncompatibleTypeException("this replica has no type '" + name
                 + "': register it with Replica.builder(...).type(...), or get a handle of such an object");
+    }
+
+    /** Like {@link #find}, but it refuses the types of the application, and so returns only code of the library. */
+    public CrdtType<?, ?, ?> findOfLibrary(String name) {
+        CrdtType<?, ?, ?> type =
+                name.equals(YJS) ? get(name) : builtin.apply(name).orElse(null);
+        if (type == null) {
+            throw unknown(name);
+        }
+        return type;
     }
 
     /** Returns the type that a peer or the storage names. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.upkeep;
 
+import org.crdt4j.causality.VersionVector;
+
 /** Work that a replica does by itself at certain moments. All methods are called under the replica's lock, outside of any update. */
 public interface Upkeep {
 
@@ -17,10 +19,10 @@ public interface Upkeep {
     default void beforeDigest() {}
 
     /** Called before the application gets the changes since a version. It may never ask for a digest. */
-    default void beforeDeltas() {}
+    default void beforeDeltas(VersionVector seen) {}
 
-    /** Called before the pull of a peer is answered. */
-    default void beforeAnswer() {}
+    /** Called before the pull of a peer with some version is answered. */
+    default void beforeAnswer(VersionVector seen) {}
 
     /** Called ten times a second by a node, with or without peers, so it must cost next to nothing if there is no work. */
     default void onTick() {}
@@ -50,16 +52,16 @@ public interface Upkeep {
             }
 
             @Override
-            public void beforeDeltas() {
+            public void beforeDeltas(VersionVector seen) {
                 for (Upkeep each : all) {
-                    each.beforeDeltas();
+                    each.beforeDeltas(seen);
                 }
             }
 
             @Override
-            public void beforeAnswer() {
+            public void beforeAnswer(VersionVector seen) {
                 for (Upkeep each : all) {
-                    each.beforeAnswer();
+                    each.beforeAnswer(seen);
                 }
             }
 

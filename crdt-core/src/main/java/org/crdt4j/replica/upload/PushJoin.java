@@ -6,9 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Limits;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -28,12 +30,26 @@ public final class PushJoin {
     private static final int FEW_OBJECTS = 4;
     private static final int MANY_PUSHES = 16;
 
+    /* Without the listener, a document would keep a value of a registered class as an unknown one. */
+    private static final Codec WITHOUT_CLASSES = Codec.standard().reportingClasses(id -> {
+        throw new IncompatibleTypeException("the class " + id + " belongs to the application");
+    });
+
     private final Codec codec;
-    private final KnownTypes types;
+    private final Function<String, CrdtType<?, ?, ?>> types;
 
     public PushJoin(Codec codec, KnownTypes types) {
-        this.codec = codec.plain();
+        this(codec.plain(), types::find);
+    }
+
+    private PushJoin(Codec codec, Function<String, CrdtType<?, ?, ?>> types) {
+        this.codec = codec;
         this.types = types;
+    }
+
+    /** Returns a join that calls no code of the application. It leaves pushes with registered classes or types of the application as they are. */
+    public static PushJoin ofLibrary(Limits limits, KnownTypes types) {
+        return new PushJoin(WITHOUT_CLASSES.with(limits), types::findOfLibrary);
     }
 
     /** Returns the pushes that a message consists of; none if it is of another kind. */
@@ -161,7 +177,7 @@ public final class PushJoin {
                             ofObject.get(ofObject.size() - 1).last(),
                             ofObject.size() == 1
                                     ? earliest.row()
-                                    : row(types.find(earliest.row().type()), ofObject)));
+                                    : row(types.apply(earliest.row().type()), ofObject)));
                 }
                 return List.of(push(start.origin(), start.first(), parts));
             } catch (IncompatibleTypeException | LimitExceededException notJoinable) {
