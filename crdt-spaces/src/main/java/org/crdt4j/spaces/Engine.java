@@ -21,6 +21,7 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.client.Client;
 import org.crdt4j.spaces.client.Device;
 import org.crdt4j.spaces.client.FirstSignIn;
+import org.crdt4j.spaces.expiry.DueSpaces;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.host.Signals;
 import org.crdt4j.spaces.host.SpaceHost;
@@ -64,6 +65,9 @@ final class Engine {
     /** Null unless these spaces are a client. */
     final @Nullable Client client;
 
+    /** Null unless this process stores deadlines. */
+    final @Nullable DueSpaces dueSpaces;
+
     volatile boolean servesClients;
 
     private final Store store;
@@ -100,6 +104,9 @@ final class Engine {
                 threads.snapshots,
                 diagnostics);
         upkeep = new Upkeep(settings, spaces, threads.timer, threads.readers, diagnostics);
+        dueSpaces = spaces.deadlines == null
+                ? null
+                : new DueSpaces(store, spaces, spaces.deadlines, threads.expiry, diagnostics);
         strandedRights = new StrandedRights(settings, store, diagnostics);
         rights = new RightsFetcher(settings, store, leases, spaces, strandedRights, threads.readers, diagnostics);
         if (server == null) {
@@ -136,6 +143,9 @@ final class Engine {
         }
         threads.start("writer", spaces.writer);
         upkeep.start();
+        if (dueSpaces != null) {
+            upkeep.pollWith(dueSpaces::request);
+        }
         if (client != null) {
             upkeep.pollWith(client.otherPrograms()::checkSoon);
         }
@@ -323,6 +333,9 @@ final class Engine {
                 Thread.interrupted(); // as at the end of many services; the changes are stored all the same
         boolean isSettled = false;
         try {
+            if (dueSpaces != null) {
+                dueSpaces.finish();
+            }
             spaces.await(disconnected);
             LostChangesException loss = spaces.storeAll();
             isSettled = true;
@@ -357,6 +370,9 @@ final class Engine {
 
     private void stop(boolean releases) {
         diagnostics.close();
+        if (dueSpaces != null) {
+            dueSpaces.stop();
+        }
         spaces.stop();
         Store.Lease last = leases.close();
         try (store) {

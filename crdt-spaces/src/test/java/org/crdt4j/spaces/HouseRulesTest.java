@@ -43,6 +43,7 @@ final class HouseRulesTest {
             Map.entry("loaded", 3),
             Map.entry("snapshot", 4),
             Map.entry("rights", 4),
+            Map.entry("expiry", 4),
             Map.entry("initial", 4),
             Map.entry("host", 5),
             Map.entry("client", 6),

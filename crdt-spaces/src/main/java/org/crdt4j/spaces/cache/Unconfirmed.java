@@ -85,6 +85,7 @@ public final class Unconfirmed {
     private volatile boolean isClosed;
     private volatile boolean keepsEvents;
     private volatile Consumer<LocalEvent> made = event -> {};
+    private volatile Runnable beforeWriter = () -> {};
 
     /* These are written under the monitor, under which no other lock is taken. */
     private volatile long bytes;
@@ -139,6 +140,11 @@ public final class Unconfirmed {
     /** Sets a listener for the local events, except for those that received changes cause. It runs under the lock of the replica. */
     public void onMade(Consumer<LocalEvent> listener) {
         made = listener;
+    }
+
+    /** Sets an action that runs under the lock of the replica, when changes are applied and before the writer can get them. */
+    public void beforeWriter(Runnable action) {
+        beforeWriter = action;
     }
 
     /** Takes no further events. A replica that is being closed may make some, but its successor uses their numbers. */
@@ -224,6 +230,7 @@ public final class Unconfirmed {
     }
 
     private void passOn() {
+        beforeWriter.run();
         synchronized (this) {
             for (Change change : heldBack) {
                 add(change);
@@ -264,6 +271,7 @@ public final class Unconfirmed {
         ReplicaId identity = replica.id();
         List<byte[]> messages = replica.deltasSince(versionInLog(identity, replica.version()));
         long lastEvent = replica.version().get(identity);
+        beforeWriter.run();
         synchronized (this) {
             if (keepsEvents && !needsFold && (localBytes() <= foldBytes || isWorthKeeping(localBytes(), messages))) {
                 setSize(bytes, 2 * bytes);

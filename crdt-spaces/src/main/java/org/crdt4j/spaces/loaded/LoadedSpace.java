@@ -34,6 +34,7 @@ import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Takeovers;
+import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.log.LogTail;
@@ -98,6 +99,9 @@ public final class LoadedSpace extends Cached {
     /* null at a server */
     private final @Nullable LastChanges lastChanges;
 
+    /* null unless this process stores deadlines */
+    private final @Nullable NextDeadline deadline;
+
     /* The monitor may be taken under the lock of the replica. No other lock is taken under it. */
     @GuardedBy("this")
     private final Footprint footprint = new Footprint();
@@ -152,6 +156,7 @@ public final class LoadedSpace extends Cached {
             Diagnostics diagnostics,
             Losses losses,
             Wiring wiring,
+            @Nullable DeadlineMarks deadlines,
             Consumer<LoadedSpace> changed) {
         super(cache);
         this.name = name;
@@ -168,6 +173,10 @@ public final class LoadedSpace extends Cached {
         lastChanges = settings.isClient() ? new LastChanges(name, replica, unconfirmed, diagnostics) : null;
         if (settings.isClient()) {
             unconfirmed.foldAbove(DeviceLog.UNSENT_BYTES);
+        }
+        deadline = deadlines == null ? null : new NextDeadline(deadlines, name, replica);
+        if (deadline != null) {
+            unconfirmed.beforeWriter(deadline::update);
         }
     }
 
@@ -210,6 +219,7 @@ public final class LoadedSpace extends Cached {
                 own = null;
             }
         }
+        ReplicaLog.of(replica).loaded(read.changes == 0 ? Long.MAX_VALUE : read.lastMillis);
         expire();
         if (settings.isClient()) { // only now, since the events of loading are not those of the application
             unconfirmed.onMade(event -> made(CausalContext.ofInterval(event.origin(), event.first(), event.last())));
@@ -542,6 +552,9 @@ public final class LoadedSpace extends Cached {
         if (head.position() == 0) {
             marks.putAll(generation.marks());
         }
+        if (deadline != null) {
+            deadline.beginCommit(marks);
+        }
         return marks;
     }
 
@@ -555,6 +568,9 @@ public final class LoadedSpace extends Cached {
                 head = after;
                 tail.addRows(batch.runs().size(), bytes);
             }
+        }
+        if (deadline != null) {
+            deadline.endCommit();
         }
         OwnEvents watched = own;
         if (follows && watched != null) { // it knows these entries, so its first event need not wait for a read of them

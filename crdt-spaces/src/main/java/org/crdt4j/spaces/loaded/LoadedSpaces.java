@@ -17,6 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ReadToken;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
@@ -24,6 +26,7 @@ import org.crdt4j.spaces.SpacesStats;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
+import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Diagnostics;
@@ -50,6 +53,9 @@ public final class LoadedSpaces {
     public final Writer writer;
     public final Reader reader;
     public final LargeCopies largeCopies;
+
+    /** Null for the store of a device, and for a store that cannot keep deadlines. */
+    public final @Nullable DeadlineMarks deadlines;
 
     private final Settings settings;
     private final Store store;
@@ -78,7 +84,8 @@ public final class LoadedSpaces {
         cache = new Cache<>(
                 new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),
                 new Loader());
-        writer = new Writer(settings, leases, cache, diagnostics, this::refreshSoon);
+        deadlines = !settings.keepsEmptyObjects() && store.keepsDeadlines() ? deadlinesOf(settings) : null;
+        writer = new Writer(settings, leases, cache, deadlines, diagnostics, this::refreshSoon);
         reader = new Reader(store, cache, writer, threads.readers, diagnostics);
     }
 
@@ -87,6 +94,11 @@ public final class LoadedSpaces {
         if (loss.reason() == Reason.FENCED && !settings.isClient()) {
             reader.droppedReads.add(loss.space());
         }
+    }
+
+    private static DeadlineMarks deadlinesOf(Settings settings) {
+        ReplicaBuilder replicas = settings.replica(settings.name());
+        return new DeadlineMarks(ReplicaLog.clock(replicas), ReplicaLog.timesToLive(replicas));
     }
 
     private void refreshSoon(String space) {
@@ -330,7 +342,16 @@ public final class LoadedSpaces {
         @Override
         public LoadedSpace create(String space) {
             return new LoadedSpace(
-                    space, settings, cache, threads.callbacks, calls, diagnostics, losses, wiring, writer::request);
+                    space,
+                    settings,
+                    cache,
+                    threads.callbacks,
+                    calls,
+                    diagnostics,
+                    losses,
+                    wiring,
+                    deadlines,
+                    writer::request);
         }
 
         @Override

@@ -21,6 +21,7 @@ import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.AuthorMarks;
+import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Diagnostics;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes changes to the store and renews the lease. A commit begins as soon as there is a change, and takes all that were made during the
- * previous one, of all spaces. Runs in its own thread.
+ * previous one, of all spaces. Runs in its own thread, which all spaces need, so it calls no code of the application: no codec, type or clock.
  */
 public final class Writer implements Runnable {
 
@@ -64,6 +65,7 @@ public final class Writer implements Runnable {
     private final String processName;
     private final Leases leases;
     private final Cache<String, LoadedSpace> cache;
+    private final @Nullable DeadlineMarks deadlines;
     private final Diagnostics diagnostics;
     private final Consumer<String> refresh;
     private final long renewalNanos;
@@ -93,11 +95,13 @@ public final class Writer implements Runnable {
             Settings settings,
             Leases leases,
             Cache<String, LoadedSpace> cache,
+            @Nullable DeadlineMarks deadlines,
             Diagnostics diagnostics,
             Consumer<String> refresh) {
         processName = settings.name();
         this.leases = leases;
         this.cache = cache;
+        this.deadlines = deadlines;
         this.diagnostics = diagnostics;
         this.refresh = refresh;
         renewalNanos = settings.lease().toNanos() / 4;
@@ -231,7 +235,9 @@ public final class Writer implements Runnable {
         }
         try {
             HeldLease.Moment begun = HeldLease.Moment.now();
-            Map<String, Store.Head> heads = held.lease.append(List.copyOf(commit.appends.values()));
+            List<Store.Append> batch = List.copyOf(commit.appends.values());
+            Map<String, Store.Head> heads =
+                    deadlines == null ? held.lease.append(batch) : held.lease.append(batch, deadlines.stamp);
             committed(commit, heads);
             held.renewed(begun);
             renewAt = begun.nanos() + renewalNanos;

@@ -4,19 +4,23 @@ package org.crdt4j.spaces.store;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
@@ -32,6 +36,7 @@ public final class MemoryStore implements Store {
     private final Clock clock;
     private final LongSupplier random;
     private final NavigableMap<String, MemoryLog> logs = new TreeMap<>(MemoryLog.BY_CODE_POINT);
+    private final NavigableMap<String, Set<String>> spacesByMark = new TreeMap<>(MemoryLog.BY_CODE_POINT);
     private final Map<Long, MemoryLease> pool = new LinkedHashMap<>();
     private final NavigableMap<Long, Changed> feed = new TreeMap<>();
     private final Map<String, Long> feedPositions = new HashMap<>();
@@ -175,6 +180,7 @@ public final class MemoryStore implements Store {
 
     private synchronized Head beginGeneration(String space) {
         Head head = new Head(log(space).head().generation() + 1, 0, random.getAsLong());
+        log(space).marks.keySet().forEach(mark -> unindex(space, mark));
         logs.put(space, new MemoryLog(head));
         report(space, head);
         return head;
@@ -207,8 +213,10 @@ public final class MemoryStore implements Store {
             byte[] value = write.getValue();
             if (value == null) {
                 log.marks.remove(write.getKey());
+                unindex(space, write.getKey());
             } else {
                 log.marks.put(write.getKey(), value);
+                index(space, write.getKey());
             }
         }
     }
@@ -231,6 +239,37 @@ public final class MemoryStore implements Store {
                         .map(value -> new Mark(each.getKey(), name, value)))
                 .limit(limit)
                 .toList();
+    }
+
+    @InternalApi
+    @Override
+    public boolean keepsDeadlines() {
+        return true;
+    }
+
+    @InternalApi
+    @Override
+    public synchronized List<Mark> marksBetween(String first, String last, int limit) {
+        List<Mark> found = new ArrayList<>();
+        for (var named : spacesByMark
+                .subMap(Store.checkName(first), true, Store.checkName(last), true)
+                .entrySet()) {
+            for (String space : named.getValue()) {
+                if (found.size() >= limit) {
+                    return found;
+                }
+                found.add(new Mark(space, named.getKey(), Objects.requireNonNull(mark(space, named.getKey()))));
+            }
+        }
+        return found;
+    }
+
+    private void index(String space, String mark) {
+        spacesByMark.computeIfAbsent(mark, name -> new LinkedHashSet<>()).add(space);
+    }
+
+    private void unindex(String space, String mark) {
+        spacesByMark.computeIfPresent(mark, (name, spaces) -> spaces.remove(space) && spaces.isEmpty() ? null : spaces);
     }
 
     @Override
@@ -301,10 +340,19 @@ public final class MemoryStore implements Store {
 
         @Override
         public Map<String, Head> append(List<Append> batch) throws FencedException {
+            return appendTagged(batch, tag -> tag);
+        }
+
+        @Override
+        public Map<String, Head> append(List<Append> batch, int stamp) throws FencedException {
+            return appendTagged(batch, tag -> Head.stamped(tag, stamp));
+        }
+
+        private Map<String, Head> appendTagged(List<Append> batch, LongUnaryOperator tagging) throws FencedException {
             if (batch.stream().map(Append::space).distinct().count() < batch.size()) {
                 throw new IllegalArgumentException("a batch has a space twice");
             }
-            Map<String, Head> heads = commit(batch);
+            Map<String, Head> heads = commit(batch, tagging);
             for (Append append : batch) {
                 Head head = heads.get(append.space());
                 if (head != null && !append.changes().isEmpty()) {
@@ -314,13 +362,13 @@ public final class MemoryStore implements Store {
             return heads;
         }
 
-        private Map<String, Head> commit(List<Append> batch) throws FencedException {
+        private Map<String, Head> commit(List<Append> batch, LongUnaryOperator tagging) throws FencedException {
             synchronized (MemoryStore.this) {
                 if (released || pool.get(identity) != this) {
                     throw new FencedException(false);
                 }
                 long now = clock.millis();
-                long tag = random.getAsLong();
+                long tag = tagging.applyAsLong(random.getAsLong());
                 expires = now + millis;
                 Map<String, Head> heads = new HashMap<>();
                 for (Append append : batch) {
@@ -328,6 +376,7 @@ public final class MemoryStore implements Store {
                     if (log.head().generation() == append.generation()) {
                         logs.put(append.space(), log);
                         log.append(append, tag, now);
+                        append.marks().keySet().forEach(mark -> index(append.space(), mark));
                         heads.put(append.space(), log.head());
                         if (!append.changes().isEmpty()) {
                             report(append.space(), log.head());

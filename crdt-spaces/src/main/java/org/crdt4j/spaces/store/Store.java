@@ -211,6 +211,25 @@ public interface Store extends AutoCloseable {
     List<Mark> marksNamed(String name, String afterSpace, int limit);
 
     /**
+     * Returns whether this store has {@link #marksBetween} and {@linkplain Lease#append(List, int) stamps}. Only then does data expire in spaces
+     * that are not opened. The answer never changes.
+     */
+    @InternalApi
+    default boolean keepsDeadlines() {
+        return false;
+    }
+
+    /**
+     * Returns the marks of all spaces whose names are from {@code first} to {@code last}, in the order of their names. It visits no other marks.
+     *
+     * @throws UnsupportedOperationException unless the store {@link #keepsDeadlines}
+     */
+    @InternalApi
+    default List<Mark> marksBetween(String first, String last, int limit) {
+        throw new UnsupportedOperationException("this store cannot search marks by their names");
+    }
+
+    /**
      * Sends bytes to the listeners of all processes, including this one. They are never stored, and may get lost.
      *
      * @throws IllegalArgumentException if there are more than {@link #MAX_SIGNAL_BYTES}
@@ -251,6 +270,12 @@ public interface Store extends AutoCloseable {
          */
         Map<String, Head> append(List<Append> batch) throws FencedException;
 
+        /** Like the other form. If the store {@link #keepsDeadlines}, the tag of the commit has a stamp; see {@link Head#stamped}. */
+        @InternalApi
+        default Map<String, Head> append(List<Append> batch, int stamp) throws FencedException {
+            return append(batch);
+        }
+
         /** Ends the lease and gives the identity back. Does nothing if the lease has ended. */
         void release();
     }
@@ -289,6 +314,20 @@ public interface Store extends AutoCloseable {
     record Head(int generation, long position, long tag) {
         /** The head of a space that was never written. */
         public static final Head NONE = new Head(0, 0, 0);
+
+        private static final long STAMP_BITS = 0xFF_FFFF;
+
+        /** Returns a tag whose lowest 24 bits are those of a stamp. The other 40 stay random. */
+        @InternalApi
+        public static long stamped(long tag, int stamp) {
+            return (tag & ~STAMP_BITS) | (stamp & STAMP_BITS);
+        }
+
+        /** Returns whether the last commit was made with a stamp. */
+        @InternalApi
+        public boolean hasStamp(int stamp) {
+            return tag == stamped(tag, stamp);
+        }
     }
 
     /**

@@ -45,6 +45,9 @@ public final class Threads {
     /** Writes snapshots. It drops tasks after {@link #close}. */
     public final Executor snapshots;
 
+    /** Visits the spaces whose data is due to expire. A task that blocks here delays no other. It drops tasks after {@link #close}. */
+    public final Executor expiry;
+
     public final ScheduledThreadPoolExecutor timer;
 
     private final String prefix;
@@ -66,6 +69,7 @@ public final class Threads {
         client = choice.apply("client", SerialQueue.on(connections));
         tracks = choice.apply("tracks", pool("tracks", TRACKS));
         readers = choice.apply("reader", untilClosed(pool("reader", READERS)));
+        expiry = untilClosed(pool("expiry", Integer.MAX_VALUE));
         snapshotPool = pool("snapshots", 1);
         snapshots = choice.apply("snapshots", untilClosed(snapshotPool));
     }

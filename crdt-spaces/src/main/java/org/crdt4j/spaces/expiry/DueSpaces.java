@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.expiry;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.log.DeadlineMarks;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.store.Store;
+
+/** Finds the spaces whose deadline has come, and visits them while this process has the turn. Thread-safe. */
+public final class DueSpaces {
+
+    private static final int PAGE = 500;
+    private static final int AT_ONCE = 4;
+
+    /* A visit may wait for a long update or a codec. The round then goes on without it, unless too many wait. */
+    private static final long VISIT_MILLIS = TimeUnit.SECONDS.toMillis(1);
+    private static final int MOST_WAITING = 64;
+
+    private static final long CLOSING_MILLIS = TimeUnit.SECONDS.toMillis(5);
+
+    private final Store store;
+    private final LoadedSpaces spaces;
+    private final DeadlineMarks marks;
+    private final Executor executor;
+    private final Diagnostics diagnostics;
+    private final Inspection inspection;
+    private final Map<String, CompletableFuture<Void>> visits = new ConcurrentHashMap<>();
+    private final AtomicBoolean hasRound = new AtomicBoolean();
+
+    /* used by one round at a time */
+    private final Turn turn;
+
+    private volatile CompletableFuture<Void> turnEnded = CompletableFuture.completedFuture(null);
+    private volatile boolean isStopped;
+
+    /** Creates the visitor. The executor must have no limit, since a round waits for its visits. */
+    public DueSpaces(
+            Store store, LoadedSpaces spaces, DeadlineMarks marks, Executor executor, Diagnostics diagnostics) {
+        this.store = store;
+        this.spaces = spaces;
+        this.marks = marks;
+        this.executor = executor;
+        this.diagnostics = diagnostics;
+        inspection = new Inspection(store, marks);
+        turn = new Turn(store, marks.stamp);
+    }
+
+    /** Starts a round in the background, unless one is under way. */
+    public void request() {
+        if (!hasRound.getAndSet(true)) {
+            executor.execute(() -> {
+                try {
+                    round(System::currentTimeMillis);
+                } catch (RuntimeException | Error failure) {
+                    diagnostics.failed("the spaces whose data expires cannot be found now", failure);
+                } finally {
+                    hasRound.set(false);
+                }
+            });
+        }
+    }
+
+    /**
+     * Visits the spaces that are due. Without work, this is one query.
+     *
+     * @param time the clock for turns and inspections
+     */
+    public void round(LongSupplier time) {
+        boolean hasDue = !isStopped && !next(1).isEmpty();
+        if (isStopped || (!hasDue && !turn.isInspectionDue(time.getAsLong()))) {
+            return;
+        }
+        boolean isFree = turn.read(time.getAsLong());
+        boolean inspects = turn.isInspectionDue(time.getAsLong());
+        if (!isFree || (!hasDue && !inspects)) {
+            return;
+        }
+        turnEnded = new CompletableFuture<>();
+        try {
+            if (!isStopped && turn.take(time.getAsLong())) {
+                useTurn(inspects, time);
+            }
+        } finally {
+            turnEnded.complete(null);
+        }
+    }
+
+    private void useTurn(boolean inspects, LongSupplier time) {
+        try {
+            if (inspects) {
+                inspection.step(turn, time.getAsLong());
+            }
+            long end = time.getAsLong()
+                    + Turn.MILLIS; // so that a steady stream of visits does not keep the inspection from running
+            List<String> page;
+            do {
+                page = next(PAGE);
+            } while (visitAll(page, time) && page.size() == PAGE && time.getAsLong() < end);
+        } finally {
+            turn.end();
+        }
+    }
+
+    private List<String> next(int limit) {
+        return marks.dueSpaces(store, limit);
+    }
+
+    /* Returns whether the round may go on. */
+    private boolean visitAll(List<String> page, LongSupplier time) {
+        List<String> names = page.stream()
+                .distinct()
+                .filter(space -> !visits.containsKey(space))
+                .toList();
+        for (int from = 0; from < names.size(); from += AT_ONCE) {
+            if (isStopped || visits.size() >= MOST_WAITING || !turn.keep(time.getAsLong())) {
+                return false;
+            }
+            await(
+                    names.subList(from, Math.min(names.size(), from + AT_ONCE)).stream()
+                            .map(this::begin)
+                            .toList(),
+                    VISIT_MILLIS);
+        }
+        return !names.isEmpty();
+    }
+
+    private CompletableFuture<Void> begin(String space) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        visits.put(space, ended);
+        executor.execute(() -> {
+            try {
+                if (!isStopped) {
+                    new Visit(store, spaces, marks, space).run();
+                }
+            } catch (RuntimeException | Error failure) {
+                diagnostics.failed("what has expired in space '" + space + "' cannot be removed now", failure);
+            } finally {
+                visits.remove(space);
+                ended.complete(null);
+            }
+        });
+        return ended;
+    }
+
+    private static void await(List<CompletableFuture<Void>> work, long millis) {
+        try {
+            CompletableFuture.allOf(work.toArray(CompletableFuture<?>[]::new)).get(millis, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException late) {
+            Diagnostics.LOGGER.log(Level.DEBUG, "the visit of a space takes long, and goes on in the background", late);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Whether no visit is under way. */
+    public boolean isIdle() {
+        return visits.isEmpty();
+    }
+
+    /** Begins no further visits. */
+    public void stop() {
+        isStopped = true;
+    }
+
+    /** Stops, and waits briefly for the visits and the turn to end. So their changes are stored, and the next process need not wait. */
+    public void finish() {
+        stop();
+        List<CompletableFuture<Void>> work = new ArrayList<>(visits.values());
+        work.add(turnEnded);
+        await(work, CLOSING_MILLIS);
+    }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.spaces.log.DeadlineMarks;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the next deadline of a loaded space from the threads that change it to the writer, which stores it with the changes. */
+final class NextDeadline {
+
+    private static final long SHORTEST_STEP_MILLIS = 1_024;
+    private static final int STEPS = 16;
+
+    /** A deadline, and the moment at which it was found by both clocks. */
+    private record Found(long dueMillis, long millis, long nanos) {}
+
+    private final DeadlineMarks marks;
+    private final String space;
+    private final Replica replica;
+
+    /* null if nothing can expire */
+    private volatile @Nullable Found found;
+
+    /* Only the writer uses these: the time of the last mark that it has stored, and of the one in the present commit. */
+    private long stored = Long.MAX_VALUE;
+    private long committing = Long.MAX_VALUE;
+
+    NextDeadline(DeadlineMarks marks, String space, Replica replica) {
+        this.marks = marks;
+        this.space = space;
+        this.replica = replica;
+    }
+
+    /** Must be called under the lock of the replica, before the writer can see a change. */
+    void update() {
+        long left = ReplicaLog.of(replica).millisUntilExpiry();
+        if (left != Long.MAX_VALUE) {
+            long now = marks.now();
+            found = new Found(now + left, now, System.nanoTime());
+        } else if (found != null) {
+            found = null;
+        }
+    }
+
+    /** Adds a mark to those of a commit, unless the store is sure to have an earlier one. */
+    void beginCommit(Map<String, byte[]> ofCommit) {
+        Found next = found;
+        committing = stored;
+        if (next == null) {
+            return;
+        }
+        long now = next.millis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - next.nanos);
+        if (next.dueMillis < stored || stored - now < DeadlineMarks.SOON_MILLIS) {
+            committing = roundedDown(next);
+            ofCommit.put(marks.name(committing), DeadlineMarks.value(next.millis, 0));
+        }
+    }
+
+    /* Commits with similar deadlines share a mark, so a space has few. The steps begin at another time in each space, which spreads the visits. */
+    private long roundedDown(Found next) {
+        long step = Math.max(SHORTEST_STEP_MILLIS, Long.highestOneBit((next.dueMillis - next.millis) / STEPS));
+        return next.dueMillis - Math.floorMod(next.dueMillis + space.hashCode() * 0x9E37_79B9_7F4A_7C15L, step);
+    }
+
+    /** Records that the commit has succeeded. */
+    void endCommit() {
+        stored = committing;
+    }
+}

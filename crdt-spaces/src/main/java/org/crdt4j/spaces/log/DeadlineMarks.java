@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.log;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.platform.Hex;
+import org.crdt4j.spaces.store.Store;
+
+/**
+ * The marks that say when a space has to be visited because its data may expire. Thread-safe.
+ *
+ * <p>The name of a mark is {@code due/STAMP/MILLIS}, so the marks that are due are one range of the store's index. The stamp stands for the
+ * times to live, since a process with other settings would find other deadlines. The value has the time of writing, the pause after a failed
+ * visit, and a random number. So a visit can delete the marks that it has read, and keep those that were written again meanwhile.
+ */
+public final class DeadlineMarks {
+
+    /** A mark that is due within this time may be deleted before a commit that begins now has ended, given that clocks differ. */
+    public static final long SOON_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
+    private static final int VALUE_BYTES = 3 * Long.BYTES;
+    private static final int PAGE = 500;
+
+    /**
+     * A mark with its meaning.
+     *
+     * @param pauseMillis for how long a failed visit has put the space off; 0 if none has failed
+     */
+    public record Deadline(Store.Mark mark, long dueMillis, long writtenMillis, long pauseMillis) {}
+
+    /** The stamp of the commits that have stored their deadlines by these times to live. It has 24 bits, and is not 0. */
+    public final int stamp;
+
+    /** Whether any objects have a time to live. Entries of expiring maps expire without one. */
+    public final boolean hasTimesToLive;
+
+    private final Clock clock;
+    private final String prefix;
+
+    /** Creates the marks for the wall clock of the replicas and their times to live. */
+    public DeadlineMarks(Clock clock, Map<String, Duration> timesToLive) {
+        this.clock = clock;
+        hasTimesToLive = !timesToLive.isEmpty();
+        StringBuilder rules = new StringBuilder();
+        new TreeMap<>(timesToLive)
+                .forEach((name, time) -> rules.append(time.toMillis() + " " + name.length() + " " + name));
+        long hash = UUID.nameUUIDFromBytes(rules.toString().getBytes(StandardCharsets.UTF_8))
+                .getLeastSignificantBits();
+        stamp = (int) Math.max(1, Store.Head.stamped(0, (int) hash));
+        prefix = String.format(Locale.ROOT, "due/%06x/", stamp);
+    }
+
+    /** Returns the present time. The clock may be code of the application, so the writer must not call this. */
+    public long now() {
+        return clock.millis();
+    }
+
+    public String name(long dueMillis) {
+        return prefix + Hex.of(Math.max(0, dueMillis));
+    }
+
+    public static byte[] value(long writtenMillis, long pauseMillis) {
+        return ByteBuffer.allocate(VALUE_BYTES)
+                .putLong(writtenMillis)
+                .putLong(pauseMillis)
+                .putLong(ThreadLocalRandom.current().nextLong())
+                .array();
+    }
+
+    /** Returns the spaces of the earliest marks that are due, once for each mark. */
+    public List<String> dueSpaces(Store store, int limit) {
+        return store.marksBetween(name(0), name(now()), limit).stream()
+                .map(Store.Mark::space)
+                .toList();
+    }
+
+    /** Returns the marks of a space, the earliest first. */
+    public List<Deadline> read(Store store, String space) {
+        List<Store.Mark> page = store.marks(space, prefix, "", PAGE);
+        List<Store.Mark> all = new ArrayList<>(page);
+        while (page.size() == PAGE) {
+            page = store.marks(space, prefix, page.get(PAGE - 1).name(), PAGE);
+            all.addAll(page);
+        }
+        return all.stream().map(this::parse).toList();
+    }
+
+    private Deadline parse(Store.Mark mark) {
+        ByteBuffer value =
+                mark.value().length < VALUE_BYTES ? ByteBuffer.allocate(VALUE_BYTES) : ByteBuffer.wrap(mark.value());
+        return new Deadline(
+                mark, Long.parseLong(mark.name().substring(prefix.length()), 16), value.getLong(), value.getLong());
+    }
+}
