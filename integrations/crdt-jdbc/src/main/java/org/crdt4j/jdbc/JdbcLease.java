@@ -167,10 +167,22 @@ final class JdbcLease implements Store.Lease {
 
     @Override
     public Map<String, Head> append(List<Append> batch) throws FencedException {
+        return appendTagged(batch, newTag());
+    }
+
+    @Override
+    public Map<String, Head> append(List<Append> batch, int stamp) throws FencedException {
+        return appendTagged(batch, Head.stamped(newTag(), stamp));
+    }
+
+    private long newTag() {
+        return ThreadLocalRandom.current().nextLong() ^ holderToken;
+    }
+
+    private Map<String, Head> appendTagged(List<Append> batch, long tag) throws FencedException {
         if (batch.size() > 1 && batch.stream().map(Append::space).distinct().count() < batch.size()) {
             throw new IllegalArgumentException("a batch has a space twice");
         }
-        long tag = ThreadLocalRandom.current().nextLong() ^ holderToken;
         Map<String, Head> heads = commit(batch, tag);
         for (Append append : batch) {
             if (!append.changes().isEmpty() && heads.containsKey(append.space())) {

@@ -282,6 +282,21 @@ public final class JdbcStore implements Store {
         return query("list marks", session -> Logs.marksNamed(session, name, afterSpace, limit));
     }
 
+    @InternalApi
+    @Override
+    public boolean keepsDeadlines() {
+        return true;
+    }
+
+    @InternalApi
+    @Override
+    public List<Mark> marksBetween(String first, String last, int limit) {
+        Store.checkName(first);
+        Store.checkName(last);
+        checkPage(limit);
+        return query("search marks", session -> Logs.marksBetween(session, first, last, limit));
+    }
+
     @Override
     public void signal(String space, byte[] data) {
         Store.checkSpace(space);

@@ -199,6 +199,15 @@ final class Logs {
                 limit);
     }
 
+    static List<Mark> marksBetween(Session session, String first, String last, int limit) throws SQLException {
+        return session.query(
+                "select space, name, data from crdt_mark where name >= ? and name <= ? order by name limit ?",
+                row -> new Mark(row.getString(1), row.getString(2), row.getBytes(3)),
+                first,
+                last,
+                limit);
+    }
+
     /** SQLite searches an index by only one of two lower bounds, so a late page would pass all earlier ones. */
     private static String later(String left, String right) {
         return Arrays.compare(left.codePoints().toArray(), right.codePoints().toArray()) > 0 ? left : right;
