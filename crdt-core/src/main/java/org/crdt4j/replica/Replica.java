@@ -179,7 +179,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 listeners,
                 journal,
                 time,
-                builder.timesToLive,
+                builder.expiresObjects ? builder.timesToLive : Map.of(),
                 notesKeptMillis,
                 builder.role != ReplicaBuilder.Role.INDEPENDENT);
         mending = new Mending(state, updates, listeners);

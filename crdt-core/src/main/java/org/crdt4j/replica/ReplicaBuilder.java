@@ -72,6 +72,7 @@ public final class ReplicaBuilder {
 
     final List<Consumer<? super LateChange>> lateChangeListeners = new ArrayList<>(0);
     Role role = Role.INDEPENDENT;
+    boolean expiresObjects = true;
     long clusterSecret;
     SyncRules rules = SyncRules.STANDARD;
     BatchLimits batchLimits = BatchLimits.STANDARD;

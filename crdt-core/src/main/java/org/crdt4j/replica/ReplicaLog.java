@@ -198,6 +198,16 @@ public final class ReplicaLog {
         }
     }
 
+    /**
+     * Keeps the replicas of a builder from deleting expired objects and from bringing their content back. A server takes no notes from its
+     * clients, so it could not tell that two of them have brought back the same content.
+     */
+    @InternalApi
+    public static ReplicaBuilder ofClient(ReplicaBuilder settings) {
+        settings.expiresObjects = false;
+        return settings;
+    }
+
     /** Returns the wall clock of some settings. */
     @InternalApi
     public static Clock clock(ReplicaBuilder settings) {

@@ -45,7 +45,9 @@ public record Settings(
                 Replica.builder(PrintableText.escape(space)).codec(codec), Settings::newIdentity);
         builder.recentEventBytes(recentEventBytes);
         configurations.forEach(each -> each.accept(builder));
-        return ReplicaLog.hosted(builder).storage(Storage.none()).id(newIdentity());
+        return ReplicaLog.hosted(isClient ? ReplicaLog.ofClient(builder) : builder)
+                .storage(Storage.none())
+                .id(newIdentity());
     }
 
     private static ReplicaId newIdentity() {
