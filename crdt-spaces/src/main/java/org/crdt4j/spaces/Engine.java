@@ -141,7 +141,7 @@ final class Engine {
         if (device != null) {
             new FirstSignIn(host, device).run(leases.identity());
         }
-        threads.start("writer", spaces.writer);
+        threads.startWriter(spaces.writer);
         upkeep.start();
         if (dueSpaces != null) {
             upkeep.pollWith(dueSpaces::request);

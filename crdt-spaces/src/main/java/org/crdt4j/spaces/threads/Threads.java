@@ -14,6 +14,9 @@ import java.util.function.BiFunction;
 /** The threads of open spaces. */
 public final class Threads {
 
+    private static final String NAMES = "crdt4j-spaces-";
+    private static final String WRITER = "writer";
+
     private static final int READERS = 4;
 
     /* as many as a web server has for requests, since they may wait for the store */
@@ -61,7 +64,7 @@ public final class Threads {
      * @param choice returns the executor for a role, given its pool; a simulation has its own
      */
     public Threads(String name, BiFunction<String, Executor, Executor> choice) {
-        prefix = "crdt4j-spaces-" + name + "-";
+        prefix = NAMES + name + "-";
         timer = new ScheduledThreadPoolExecutor(TIMERS, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         callbacks = choice.apply("callbacks", pool("callbacks", Integer.MAX_VALUE));
@@ -88,8 +91,13 @@ public final class Threads {
         };
     }
 
-    public void start(String role, Runnable task) {
-        daemons(role).newThread(task).start();
+    public void startWriter(Runnable task) {
+        daemons(WRITER).newThread(task).start();
+    }
+
+    /** Returns whether a thread is the writer of some spaces. */
+    public static boolean isWriter(Thread thread) {
+        return thread.getName().startsWith(NAMES) && thread.getName().endsWith("-" + WRITER);
     }
 
     private ThreadFactory daemons(String role) {

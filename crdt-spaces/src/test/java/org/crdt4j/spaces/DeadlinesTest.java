@@ -1,0 +1,288 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.done;
+import static org.crdt4j.faults.Processes.stored;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.crdt4j.faults.DeadlineScenarios;
+import org.crdt4j.faults.Line;
+import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.spaces.store.FencedException;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the expiry of unopened spaces costs, and how it meets writers, failures and other processes. The tests start each round. */
+@Tag("slow")
+final class DeadlinesTest extends DeadlineScenarios {
+
+    /* the clock of turns and inspections */
+    private final AtomicLong systemMillis = new AtomicLong(1_000_000);
+
+    /* The clock of the store is behind those of the processes, so each write counts from its own time. */
+    @Override
+    protected Store newStore() {
+        return new MemoryStore(() -> Instant.EPOCH, new SplittableRandom(1));
+    }
+
+    private void round(Running process) {
+        process.spaces().engine.dueSpaces.round(systemMillis::get);
+        until(process.spaces().engine.dueSpaces::isIdle);
+    }
+
+    private CompletableFuture<Void> roundInBackground(Running process) {
+        return CompletableFuture.runAsync(() -> round(process), task -> new Thread(task).start());
+    }
+
+    private static List<String> names(String prefix, int count) {
+        return IntStream.range(0, count).mapToObj(index -> prefix + index).toList();
+    }
+
+    @Test
+    void round_loadsOnlyWhatIsDue_andWithoutWorkIsOneQuery() {
+        abandonCarts(new Line(processes.store), this::withCarts, names("due/", 7));
+        pass(SURELY_OVER);
+        abandonCarts(new Line(processes.store), this::withCarts, names("idle/", 300));
+        Running server = processes.start(this::withCarts);
+
+        round(server);
+        assertEquals(7, server.spaces().stats().loads());
+        names("due/", 7).forEach(name -> assertTrue(inStore(name).set("cart").isEmpty()));
+
+        List<String> others = List.of("mark", "marks", "heads", "read", "feed", "append");
+        List<Integer> calls = others.stream().map(server.line()::calls).toList();
+        int queries = server.line().calls("marksBetween");
+        round(server);
+        assertEquals(queries + 1, server.line().calls("marksBetween"));
+        assertEquals(calls, others.stream().map(server.line()::calls).toList());
+    }
+
+    @Test
+    void deadline_isStoredByTheCommitOfItsChange() {
+        Running server = processes.start(this::withCarts);
+        Space ann = server.space("ann");
+        stored(ann, () -> ann.counter("visits").increment());
+        assertEquals(List.of(), deadlinesOf("ann"));
+        int marks = server.line().calls("mark");
+        Line.Held commit = server.line().holdAfter("append");
+
+        ann.expiringMap("codes").put("login", "4711", DAY);
+
+        commit.awaitArrival();
+        assertEquals(1, deadlinesOf("ann").size());
+        assertEquals(marks, server.line().calls("mark"));
+    }
+
+    @Test
+    void cartThatIsUsedOften_hasFewMarks_andStays() {
+        for (int session = 0; session < 200; session++) {
+            abandonCarts("ann");
+            pass(Duration.ofHours(3));
+        }
+        assertTrue(deadlinesOf("ann").size() <= 33, deadlinesOf("ann").size() + " marks");
+        Running server = processes.start(this::withCarts);
+
+        pass(TIME_TO_LIVE.minus(DAY));
+        round(server);
+        assertEquals(1, inStore("ann").set("cart").size());
+        pass(DAY.multipliedBy(4));
+        round(server);
+        assertEquals(0, inStore("ann").set("cart").size());
+    }
+
+    @Test
+    void leaseOfAnEntry_goesOnAcrossLoadsAndProcesses() {
+        Running author = processes.start(this::timed); // it keeps its identity, so the others have different ones
+        stored(
+                author.space("ann"),
+                () -> author.space("ann").expiringMap("codes").put("login", "1", Duration.ofSeconds(30)));
+        author.line().cut();
+        for (int left = 2; left >= 0; left--) {
+            pass(Duration.ofSeconds(10));
+            try (Spaces next = processes.start(this::timed).spaces()) {
+                assertEquals(left > 0, next.space("ann").expiringMap("codes").containsKey("login"));
+            }
+        }
+    }
+
+    @Test
+    void entryThatIsPutDuringAVisit_keepsItsDeadline() {
+        Running writer = processes.start(new Line(processes.store).deaf(), this::timed);
+        Space ann = writer.space("ann");
+        stored(ann, () -> ann.expiringMap("codes").put("first", "1", Duration.ofSeconds(5)));
+        Running server = processes.start(new Line(processes.store).deaf(), this::timed);
+        pass(Duration.ofSeconds(6));
+        Line.Held read = server.line().holdAfter("read");
+        CompletableFuture<Void> visit = roundInBackground(server);
+        read.awaitArrival();
+
+        stored(ann, () -> ann.expiringMap("codes").put("second", "2", DAY));
+        writer.spaces().close();
+        read.resume();
+        done(visit);
+
+        pass(DAY.multipliedBy(2));
+        round(server);
+        assertEquals(Map.of(), inStore("ann").expiringMap("codes").snapshot());
+    }
+
+    @Test
+    void renewalsOfAShortLease_loadNothingElsewhere() {
+        Running writer = processes.start(this::timed);
+        Running server = processes.start(this::timed);
+        Space ann = writer.space("ann");
+        for (int beat = 0; beat < 20; beat++) {
+            stored(ann, () -> ann.expiringMap("online").put("ann", "here", Duration.ofSeconds(15)));
+            pass(Duration.ofSeconds(5));
+            round(server);
+        }
+        assertEquals(0, server.spaces().stats().loads());
+        assertTrue(deadlinesOf("ann").size() <= 4);
+
+        writer.line().cut();
+        pass(Duration.ofSeconds(11));
+        round(server);
+        assertTrue(inStore("ann").expiringMap("online").isEmpty());
+    }
+
+    @Test
+    void oneProcessHasTheTurn_untilItsTimeIsOver() {
+        abandonCarts("ann");
+        pass(SURELY_OVER);
+        Running stalled = processes.start(this::withCarts);
+        Running other = processes.start(this::withCarts);
+        Line.Held feed = stalled.line().holdBefore("feed");
+        CompletableFuture<Void> first = roundInBackground(stalled);
+        feed.awaitArrival();
+
+        round(other);
+        assertEquals(0, other.spaces().stats().loads());
+        systemMillis.addAndGet(11_000);
+        round(other);
+
+        assertTrue(inStore("ann").set("cart").isEmpty());
+        feed.resume();
+        done(first);
+        assertEquals(0, stalled.spaces().stats().loads());
+    }
+
+    @Test
+    void visitWhoseCommitIsLost_leavesTheSpaceDue() {
+        abandonCarts("ann");
+        pass(SURELY_OVER);
+        Running fenced = processes.start(this::withCarts);
+        fenced.line().loseLease();
+        round(fenced);
+        assertEquals(1, deadlinesOf("ann").size());
+
+        pass(Duration.ofSeconds(5));
+        round(processes.start(this::withCarts));
+        assertTrue(inStore("ann").set("cart").isEmpty());
+    }
+
+    @Test
+    void damagedSpace_delaysNoOther_andIsTriedLessAndLessOften() throws FencedException {
+        abandonCarts("ann", "bob", "cy");
+        processes.store.lease(DAY).append(List.of(new Store.Append("bob", 0, List.of(new Store.Change("", new byte[] {99
+        })))));
+        pass(SURELY_OVER);
+        Running server = processes.start(this::withCarts);
+
+        for (int second = 0; second < 100; second++) {
+            round(server);
+            pass(Duration.ofSeconds(1));
+        }
+
+        assertTrue(inStore("ann").set("cart").isEmpty()
+                && inStore("cy").set("cart").isEmpty());
+        assertEquals(5, server.spaces().stats().failures()); // after 0, 5, 15, 35 and 75 seconds
+        assertEquals(1, deadlinesOf("bob").size());
+    }
+
+    @Test
+    void longUpdate_delaysNoOtherSpace() {
+        List<String> all = names("user/", 9);
+        abandonCarts(new Line(processes.store), this::withCarts, all);
+        Running server = processes.start(this::withCarts);
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+        new Thread(() -> server.space("user/0").update(tx -> {
+                    begun.complete(null);
+                    done(mayEnd);
+                }))
+                .start();
+        done(begun);
+        pass(SURELY_OVER);
+
+        CompletableFuture<Void> visits = roundInBackground(server);
+
+        until(() ->
+                all.stream().skip(1).allMatch(name -> inStore(name).set("cart").isEmpty()));
+        mayEnd.complete(null);
+        done(visits);
+        assertTrue(inStore("user/0").set("cart").isEmpty());
+    }
+
+    @Test
+    void spacesWithoutDeadlines_areLoadedOnce_atABoundedRate_byAllProcessesTogether() {
+        abandonCarts(withoutDeadlines(), this::withCarts, names("user/", 120));
+        List<Running> servers = List.of(processes.start(this::withCarts), processes.start(this::withCarts));
+
+        for (int expected : new int[] {50, 100, 120, 120}) {
+            servers.forEach(this::round);
+            servers.forEach(this::round);
+            assertEquals(
+                    expected,
+                    names("user/", 120).stream()
+                            .filter(name -> !deadlinesOf(name).isEmpty())
+                            .count());
+            systemMillis.addAndGet(expected < 120 ? 1_000 : 10_000);
+        }
+        assertEquals(
+                120,
+                servers.stream()
+                        .mapToLong(each -> each.spaces().stats().loads())
+                        .sum());
+    }
+
+    @Test
+    void commitWithoutADeadline_isFoundAfterTheFirstInspectionToo() {
+        Running server = processes.start(this::withCarts);
+        round(server);
+        abandonCarts(withoutDeadlines(), this::withCarts, List.of("ann"));
+        pass(SURELY_OVER);
+        systemMillis.addAndGet(10_000);
+
+        round(server);
+
+        assertTrue(inStore("ann").set("cart").isEmpty());
+    }
+
+    @Test
+    void timeToLiveThatIsSetLater_reachesStoredSpaces_andAProcessWithoutItDoesNoHarm() {
+        abandonCarts(new Line(processes.store), this::timed, List.of("ann"));
+        try (Spaces first = processes.start(this::withCarts).spaces()) {
+            first.engine.dueSpaces.round(systemMillis::get);
+            until(first.engine.dueSpaces::isIdle);
+        }
+        pass(SURELY_OVER);
+
+        round(processes.start(this::timed));
+        assertEquals(Set.of("milk"), inStore("ann").set("cart").snapshot());
+        round(processes.start(this::withCarts));
+        assertEquals(Set.of(), inStore("ann").set("cart").snapshot());
+    }
+}
