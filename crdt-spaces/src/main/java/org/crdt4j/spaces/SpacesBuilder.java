@@ -167,7 +167,7 @@ public final class SpacesBuilder {
 
     /**
      * Sets how often the store is asked for changes of the loaded spaces, every second by default. This is the delay between processes where
-     * the store sends no notifications. An {@linkplain Store#isExclusive exclusive} store is not asked.
+     * the store sends no notifications. The store is asked as often for the spaces whose data is due to expire. An {@linkplain Store#isExclusive exclusive} store is not asked.
      */
     public SpacesBuilder pollEvery(Duration interval) {
         poll = positive(interval, "pollEvery");

@@ -272,6 +272,18 @@ final class DeadlinesTest extends DeadlineScenarios {
     }
 
     @Test
+    void commitWithoutADeadline_isNotHiddenByALaterOne() {
+        Running server = processes.start(new Line(processes.store).deaf(), this::withCarts);
+        Space ann = server.space("ann");
+        stored(ann, () -> ann.counter("visits").increment());
+        abandonCarts(withoutDeadlines(), this::withCarts, List.of("ann"));
+
+        stored(ann, () -> ann.counter("visits").increment());
+
+        until(() -> !deadlinesOf("ann").isEmpty());
+    }
+
+    @Test
     void timeToLiveThatIsSetLater_reachesStoredSpaces_andAProcessWithoutItDoesNoHarm() {
         abandonCarts(new Line(processes.store), this::timed, List.of("ann"));
         try (Spaces first = processes.start(this::withCarts).spaces()) {

@@ -86,6 +86,7 @@ final class Round {
         cluster.members().forEach(member -> member.process().awaitAnswers());
         NodeProcess fresh = cluster.addIdleServer().process();
         Convergence.await(cluster);
+        awaitExpiry(fresh);
         Set<String> stored = new HashSet<>();
         for (SpaceName space : SpaceName.values()) {
             stored.addAll(Report.ids(fresh.callUntilDone(Command.LIST_CHANGES, space)));
@@ -95,6 +96,14 @@ final class Round {
         }
         cluster.members().forEach(member -> member.process().call(Command.STATS));
         return stored;
+    }
+
+    private static void awaitExpiry(NodeProcess server) {
+        if (!Waits.within(
+                Waits.LIMIT, () -> server.callUntilDone(Command.FIND_UNEXPIRED).equals("none"))) {
+            throw new AssertionError("gave up waiting until the abandoned spaces expire: "
+                    + server.callUntilDone(Command.FIND_UNEXPIRED));
+        }
     }
 
     private String describe(Path folder, String what, List<Violation> violations) {

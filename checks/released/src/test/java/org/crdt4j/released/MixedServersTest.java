@@ -4,9 +4,12 @@ package org.crdt4j.released;
 import static org.crdt4j.released.Processes.assertValues;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.crdt4j.spaces.Spaces;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -47,6 +50,25 @@ final class MixedServersTest extends DatabaseOfServers {
         assertEquals(today.history(PLAN), restarted.history(PLAN));
         assertEquals(List.of(), old.losses());
         assertEquals(List.of(), today.losses());
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // the program has these type arguments
+    void cartsOfBothVersions_expireWithoutBeingOpened() {
+        BiFunction<String, String, String> old = release.start(BiFunction.class, CartsProgram.class);
+        assertEquals("[milk] {login=4711}", old.apply(database, "ann"));
+        assertEquals("[milk] {login=4711}", new CartsProgram().apply(database, "bob"));
+        assertEquals("[milk] {login=4711}", old.apply(database, "bob"));
+
+        try (Spaces later = CartsProgram.server(database, Duration.ofDays(40))
+                .pollEvery(Duration.ofMillis(10))
+                .open()) {
+            Waiting.untilEqual(true, () -> later.stats().loads() >= 2);
+        }
+
+        for (String user : List.of("ann", "bob")) {
+            Waiting.untilEqual("[] {}", () -> old.apply(database, user));
+        }
     }
 
     @Test

@@ -69,7 +69,7 @@ public final class SpacesProgram implements AnySpaces {
         return this;
     }
 
-    private static JdbcStore store(String database) {
+    static JdbcStore store(String database) {
         if (!database.startsWith("jdbc:postgresql:")) {
             return JdbcStore.file(Path.of(database));
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.expiry;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.spaces.log.DeadlineMarks;
@@ -44,7 +43,7 @@ final class Inspection {
                     if (left-- == 0) {
                         return;
                     }
-                    makeDue(changed);
+                    marks.add(store, changed.space(), changed.head().generation(), marks.now());
                 }
                 turn.feedPosition = changed.position();
             }
@@ -53,17 +52,5 @@ final class Inspection {
                 return;
             }
         }
-    }
-
-    /* The store refuses the mark only if the space was deleted or has that mark already. */
-    private void makeDue(Store.Changed changed) {
-        long now = marks.now();
-        String name = marks.name(now);
-        boolean unused = store.mark(
-                changed.space(),
-                changed.head().generation(),
-                name,
-                null,
-                Collections.singletonMap(name, DeadlineMarks.value(now, 0)));
     }
 }

@@ -456,7 +456,7 @@ public final class LoadedSpace extends Cached {
      *
      * @param hintsBefore the number of hints when the read began
      */
-    void take(LogRead read, int hintsBefore) {
+    void take(LogRead read, int hintsBefore, Store store) {
         OwnEvents.Maker maker = makerOf(identity -> read.lastEventOf(identity, replica), lease().isUnexpired());
         if (maker == OwnEvents.Maker.ANOTHER) {
             lease().droppedEvents(name);
@@ -474,8 +474,15 @@ public final class LoadedSpace extends Cached {
             if (events != null && events.readUpTo(read.head.position())) {
                 changed.accept(this);
             }
+            if (deadline != null && hasReadOwnCommits()) {
+                deadline.afterRead(store, generation.number());
+            }
             measureIfDue();
         }
+    }
+
+    private synchronized boolean hasReadOwnCommits() {
+        return head.position() >= committedUpTo;
     }
 
     private OwnEvents.Maker makerOf(ToLongFunction<ReplicaId> lastEventInStore, boolean isLeaseUnexpired) {
@@ -570,7 +577,7 @@ public final class LoadedSpace extends Cached {
             }
         }
         if (deadline != null) {
-            deadline.endCommit();
+            deadline.endCommit(follows);
         }
         OwnEvents watched = own;
         if (follows && watched != null) { // it knows these entries, so its first event need not wait for a read of them

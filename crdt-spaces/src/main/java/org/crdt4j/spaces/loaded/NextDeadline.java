@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.log.DeadlineMarks;
+import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the next deadline of a loaded space from the threads that change it to the writer, which stores it with the changes. */
@@ -23,6 +24,8 @@ final class NextDeadline {
 
     /* null if nothing can expire */
     private volatile @Nullable Found found;
+
+    private volatile boolean hidesCommits;
 
     /* Only the writer uses these: the time of the last mark that it has stored, and of the one in the present commit. */
     private long stored = Long.MAX_VALUE;
@@ -65,8 +68,28 @@ final class NextDeadline {
         return next.dueMillis - Math.floorMod(next.dueMillis + space.hashCode() * 0x9E37_79B9_7F4A_7C15L, step);
     }
 
-    /** Records that the commit has succeeded. */
-    void endCommit() {
+    /** Records that the commit has succeeded, and whether the replica has all entries before it. */
+    void endCommit(boolean followsHead) {
         stored = committing;
+        if (!followsHead) {
+            hidesCommits = true;
+        }
+    }
+
+    /**
+     * Must be called when the replica has read the entries before its last commit. An earlier release may have written them, which the
+     * stamp of that commit hides. So a mark is stored if they have brought the deadline forward.
+     */
+    void afterRead(Store store, int generation) {
+        if (!hidesCommits) {
+            return;
+        }
+        hidesCommits = false;
+        Found own = found;
+        long left = ReplicaLog.of(replica).millisUntilExpiry();
+        long now = marks.now();
+        if (left != Long.MAX_VALUE && (own == null || now + left < own.dueMillis - SHORTEST_STEP_MILLIS)) {
+            marks.add(store, space, generation, now + left);
+        }
     }
 }

@@ -138,9 +138,9 @@ public final class Reader {
         } else if (read.head.generation() != known.generation()) {
             loaded.end(Reason.DELETED);
         } else if (loaded.isUsedByOthers()) { // waiting for a long update must not use up the readers
-            ApplicationCode.run(() -> loaded.take(read, hints));
+            ApplicationCode.run(() -> loaded.take(read, hints, store));
         } else {
-            loaded.take(read, hints);
+            loaded.take(read, hints, store);
         }
         loaded.followWithdrawals(read, store);
         return !loaded.isStale();

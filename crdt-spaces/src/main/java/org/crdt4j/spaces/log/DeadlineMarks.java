@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,6 +76,12 @@ public final class DeadlineMarks {
                 .putLong(pauseMillis)
                 .putLong(ThreadLocalRandom.current().nextLong())
                 .array();
+    }
+
+    /** Stores a mark outside a commit, unless the space was deleted or has that mark already. */
+    public void add(Store store, String space, int generation, long dueMillis) {
+        String name = name(dueMillis);
+        boolean unused = store.mark(space, generation, name, null, Collections.singletonMap(name, value(now(), 0)));
     }
 
     /** Returns the spaces of the earliest marks that are due, once for each mark. */

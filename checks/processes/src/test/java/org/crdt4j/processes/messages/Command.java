@@ -75,6 +75,8 @@ public enum Command {
     /** For a server; space, id: names the present version after a change that it must have. */
     LABEL,
 
+    /** For a server: answers the name of an abandoned space that has not expired yet, or "none". */
+    FIND_UNEXPIRED,
     /** For a server; space: checks its history. */
     CHECK_HISTORY,
 

@@ -39,6 +39,8 @@ public enum Promise {
     /** The positions of the feed rise. */
     FEED,
 
+    /** Data expires when its time is over and not before, also in a space that is not opened again. */
+    EXPIRY,
     /** The history has every revision in order, and its versions are right. */
     HISTORY,
 

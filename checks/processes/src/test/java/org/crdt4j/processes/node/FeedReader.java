@@ -28,7 +28,9 @@ final class FeedReader {
                 if (change.position() <= position) {
                     Reports.violation(Promise.FEED, change + " came after position " + position);
                 }
-                index.put(change.space(), Content.JOURNAL.ids(spaces.space(change.space())));
+                if (!AbandonedCarts.isOne(change.space())) {
+                    index.put(change.space(), Content.JOURNAL.ids(spaces.space(change.space())));
+                }
                 position = change.position();
             }
             if (changes.size() < PAGE) {

@@ -66,6 +66,9 @@ abstract class Node {
     }
 
     static void reportLost(String space, Object reason, ReplicaObjects copy) {
+        if (AbandonedCarts.isOne(space)) {
+            return; // such a space has no journal, and counts only if the database has it
+        }
         Reports.attempt(
                 "reading the copy of lost changes",
                 () -> Reports.send(Report.Type.LOST, space, reason, String.join(",", Content.JOURNAL.ids(copy))));

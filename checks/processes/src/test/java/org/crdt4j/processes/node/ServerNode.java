@@ -30,6 +30,7 @@ final class ServerNode extends Node {
     private final AccessRules rules;
     private final Guests guests = new Guests();
     private final FeedReader feed = new FeedReader();
+    private final AbandonedCarts carts = new AbandonedCarts(name);
     private Spaces spaces;
     private SpaceEndpoint endpoint;
     private FollowedTable table;
@@ -54,7 +55,9 @@ final class ServerNode extends Node {
         PGSimpleDataSource direct = new PGSimpleDataSource();
         direct.setUrl(directUrl);
         JdbcStore store = setup.usesPgBouncer() ? JdbcStore.of(pool, direct) : JdbcStore.of(pool);
-        SpacesBuilder builder = builder(name).store(store.createSchema());
+        SpacesBuilder builder = builder(name)
+                .store(store.createSchema())
+                .timeToLive(AbandonedCarts.OBJECT, AbandonedCarts.TIME_TO_LIVE);
         if (setup.keepsHistory()) {
             builder.keepHistory();
         }
@@ -121,6 +124,9 @@ final class ServerNode extends Node {
     @Override
     void doChores(RandomGenerator random) throws InterruptedException {
         feed.read(spaces);
+        if (random.nextInt(4) == 0) {
+            carts.add(spaces);
+        }
         Space space = SpaceName.BUSY.get(random.nextInt(SpaceName.BUSY.size())).in(spaces);
         space.boundedCounter(StockWorkload.NAME).requestRights(random.nextLong(1, 6), Duration.ofMillis(200));
     }
@@ -135,6 +141,9 @@ final class ServerNode extends Node {
             case ACCESS_CHANGED -> endpoint.accessChanged(arguments.get(0));
             case LABEL -> {
                 return HistoryCheck.label(spaces.space(arguments.get(0)), arguments.get(1));
+            }
+            case FIND_UNEXPIRED -> {
+                return AbandonedCarts.unexpired(spaces.store());
             }
             case CHECK_HISTORY -> HistoryCheck.run(spaces.space(arguments.get(0)));
             case BLOCK_CALLBACKS -> BlockedCallbacks.run(this, Callback.valueOf(arguments.get(0)));
