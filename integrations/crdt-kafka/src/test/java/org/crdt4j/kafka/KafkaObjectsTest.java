@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,23 @@ final class KafkaObjectsTest {
             Await.equal(2, left);
             nanos.addAndGet(Duration.ofDays(1).toNanos());
             Await.equal(0, left);
+        }
+    }
+
+    @Test
+    void lease_doesNotBeginAgainWhenItsShardIsLoaded() {
+        try (KafkaObjects till = builder("till").open()) {
+            till.confirm(() -> {
+                        till.expiringMap("online").put("ann", "here", Duration.ofDays(1));
+                        till.expiringMap("online").put("bob", "here", Duration.ofDays(3));
+                    })
+                    .join();
+        }
+        Clock later = Clock.offset(Clock.systemUTC(), Duration.ofDays(2));
+        try (KafkaObjects office =
+                builder("office").replicas(replica -> replica.time(later)).open()) {
+            Await.equal(
+                    Set.of("bob"), () -> office.expiringMap("online").snapshot().keySet());
         }
     }
 
