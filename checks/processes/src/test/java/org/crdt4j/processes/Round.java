@@ -88,6 +88,7 @@ final class Round {
         cluster.members().forEach(member -> member.process().awaitAnswers());
         NodeProcess fresh = cluster.addIdleServer().process();
         Convergence.await(cluster);
+        awaitExpiry(fresh);
         Set<String> stored = new HashSet<>();
         for (SpaceName space : SpaceName.values()) {
             stored.addAll(Report.ids(fresh.callUntilDone(Command.LIST_CHANGES, space)));
@@ -114,6 +115,14 @@ final class Round {
             Waits.until(
                     member.name() + " has the same orders as the database",
                     () -> member.process().call(Command.READ_ORDERS).equals(fresh.call(Command.READ_ORDERS)));
+        }
+    }
+
+    private static void awaitExpiry(NodeProcess server) {
+        if (!Waits.within(
+                Waits.LIMIT, () -> server.callUntilDone(Command.FIND_UNEXPIRED).equals("none"))) {
+            throw new AssertionError("gave up waiting until the abandoned spaces expire: "
+                    + server.callUntilDone(Command.FIND_UNEXPIRED));
         }
     }
 

@@ -14,6 +14,9 @@ import java.util.function.BiFunction;
 /** The threads of open spaces. */
 public final class Threads {
 
+    private static final String NAMES = "crdt4j-spaces-";
+    private static final String WRITER = "writer";
+
     private static final int READERS = 4;
 
     /* as many as a web server has for requests, since they may wait for the store */
@@ -45,6 +48,9 @@ public final class Threads {
     /** Writes snapshots. It drops tasks after {@link #close}. */
     public final Executor snapshots;
 
+    /** Visits the spaces whose data is due to expire. A task that blocks here delays no other. It drops tasks after {@link #close}. */
+    public final Executor expiry;
+
     public final ScheduledThreadPoolExecutor timer;
 
     private final String prefix;
@@ -58,7 +64,7 @@ public final class Threads {
      * @param choice returns the executor for a role, given its pool; a simulation has its own
      */
     public Threads(String name, BiFunction<String, Executor, Executor> choice) {
-        prefix = "crdt4j-spaces-" + name + "-";
+        prefix = NAMES + name + "-";
         timer = new ScheduledThreadPoolExecutor(TIMERS, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         callbacks = choice.apply("callbacks", pool("callbacks", Integer.MAX_VALUE));
@@ -66,6 +72,7 @@ public final class Threads {
         client = choice.apply("client", SerialQueue.on(connections));
         tracks = choice.apply("tracks", pool("tracks", TRACKS));
         readers = choice.apply("reader", untilClosed(pool("reader", READERS)));
+        expiry = untilClosed(pool("expiry", Integer.MAX_VALUE));
         snapshotPool = pool("snapshots", 1);
         snapshots = choice.apply("snapshots", untilClosed(snapshotPool));
     }
@@ -84,8 +91,13 @@ public final class Threads {
         };
     }
 
-    public void start(String role, Runnable task) {
-        daemons(role).newThread(task).start();
+    public void startWriter(Runnable task) {
+        daemons(WRITER).newThread(task).start();
+    }
+
+    /** Returns whether a thread is the writer of some spaces. */
+    public static boolean isWriter(Thread thread) {
+        return thread.getName().startsWith(NAMES) && thread.getName().endsWith("-" + WRITER);
     }
 
     private ThreadFactory daemons(String role) {
