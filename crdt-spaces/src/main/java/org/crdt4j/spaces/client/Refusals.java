@@ -37,7 +37,9 @@ record Refusals(
         /** They stay where they are, since the device has no other entries, or since they are not its own. */
         NOT_IN_THE_WAY,
         /** They cannot be separated from the other entries. */
-        INSEPARABLE
+        INSEPARABLE,
+        /** None was named, and the waiting entries need nothing that is held back. */
+        IN_ORDER
     }
 
     /** Takes the refusal. Returns false if the space had to leave the device. */
@@ -61,7 +63,7 @@ record Refusals(
             if (outcome == Outcome.NOT_IN_THE_WAY || track.form == UploadForm.STATE) {
                 track.refuse(reason);
             } else {
-                track.form = outcome == Outcome.INSEPARABLE ? UploadForm.STATE : track.form;
+                track.form = outcome == Outcome.TAKEN ? track.form : UploadForm.STATE;
                 track.dropUpload();
             }
         }
@@ -105,7 +107,10 @@ record Refusals(
         if (!entries.isEmpty()) {
             step.holdBack(entries, reason);
         }
-        return step.take() ? Outcome.TAKEN : Outcome.INSEPARABLE;
+        if (step.take()) {
+            return Outcome.TAKEN;
+        }
+        return step.isNeedless && entries.isEmpty() ? Outcome.IN_ORDER : Outcome.INSEPARABLE;
     }
 
     private static boolean isInitial(Entry entry) {
@@ -160,7 +165,11 @@ record Refusals(
                         && isInitial(entry)
                         && entry.objects().equals(content.objects()))
                 .forEach(entry -> track.heldBack.refused(track, entry, why)));
-        return initialised.isEmpty() ? Outcome.NOT_IN_THE_WAY : Outcome.TAKEN;
+        /* An upload that could not leave that content out would be the same the next time. */
+        boolean isRepeated = upload.plan().partsOfAttempt() == 0
+                && refused.keySet().stream()
+                        .anyMatch(entry -> isInitial(entry) && upload.plan().included().contains(entry.origin()));
+        return initialised.isEmpty() || isRepeated ? Outcome.NOT_IN_THE_WAY : Outcome.TAKEN;
     }
 
     /* The server has judged the entries together. */

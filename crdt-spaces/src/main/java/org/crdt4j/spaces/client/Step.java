@@ -54,6 +54,9 @@ final class Step {
     /* whether the server has just refused what this step holds back */
     private boolean isAfterRefusal;
 
+    /** Whether the step was not taken because every entry can stay as it is. */
+    boolean isNeedless;
+
     /** Prepares a step with the verdicts that the queue has already. */
     Step(Backlog backlog) {
         this.backlog = backlog;
@@ -121,6 +124,7 @@ final class Step {
             result = reissue();
         }
         if (result == null || result.replacements().isEmpty()) {
+            isNeedless = result != null;
             return false;
         }
         Set<ReplicaId> identities = result.ended();

@@ -83,6 +83,7 @@ final class UploadParts {
                 tooLarge(client, tooLarge.isEmpty() ? 0 : tooLarge.get(0).bytes());
         return switch (Refusals.holdBack(backlog, tooLarge, reason)) {
             case TAKEN -> Optional.empty();
+            case IN_ORDER -> Optional.of(parts(false));
             case NOT_IN_THE_WAY -> {
                 track.refuse(reason);
                 yield Optional.of(UploadPlan.nothing(track.edits.get()));

@@ -90,7 +90,7 @@ final class World implements AutoCloseable {
     }
 
     List<String> trace() {
-        return trace.stream().map(Supplier::get).toList();
+        return List.copyOf(trace).stream().map(Supplier::get).toList();
     }
 
     void fail(String problem) {
