@@ -177,8 +177,19 @@ public final class InitialContent {
      * @throws org.crdt4j.error.CrdtException if the upload cannot be applied
      */
     public List<Event> contentIn(byte[] upload, Predicate<ReplicaId> mayWrite) {
+        return contentIn(log.check(upload, mayWrite));
+    }
+
+    /** Returns the initial content in work that was set aside, as far as it is still one push for each object. */
+    public List<Event> contentInWork(List<byte[]> messages) {
+        return contentIn(messages).stream()
+                .filter(content -> state.codec().decode(MessageFormat.INSTANCE, content.message()) instanceof Message.Push)
+                .toList();
+    }
+
+    private List<Event> contentIn(List<byte[]> messages) {
         Map<ReplicaId, List<Message.AnyPush>> pushes = new TreeMap<>();
-        for (byte[] message : log.check(upload, mayWrite)) {
+        for (byte[] message : messages) {
             for (Message.AnyPush push : PushJoin.pushesIn(state.codec().decode(MessageFormat.INSTANCE, message))) {
                 pushes.computeIfAbsent(push.origin(), origin -> new ArrayList<>())
                         .add(push);

@@ -44,6 +44,16 @@ final class OwnDefaults {
                         && initialised.contains(InitialContent.objectOf(origin)));
     }
 
+    /** Claims the initial content in work that returns to its space. The first claims were deleted with the space. */
+    static void claimAgain(Client client, LoadedSpace loaded, List<byte[]> work) {
+        Claims claims = new Claims(client.spaces.deviceStore(), loaded.name());
+        for (InitialContent.Event content : InitialContent.of(loaded.replica()).contentInWork(work)) {
+            if (loaded.replica().version().get(content.identity()) == 0) {
+                InitialContent.Event unused = claims.claim(loaded.head().generation(), content);
+            }
+        }
+    }
+
     /**
      * Applies and stores an answer. Initial content that came too late is withdrawn, and its edits are issued again on the content of the
      * server. Returns why some of the answer was not applied, or null.

@@ -226,7 +226,7 @@ final class Ledger {
     /* A removal that is set aside takes nothing from a change that is stored. */
     private static boolean mayBeAbsent(Edit edit, Map<Change, Outcome> outcomes) {
         Change change = edit.change;
-        if (edit.mayHaveExpired) {
+        if (edit.mayHaveExpired || edit.item.mayHaveExpired) { // a client does not bring back an item that it edits
             return true;
         } else if (outcomes.get(change) == Outcome.STORED) {
             return edit.perhapsReplacedBy.stream().anyMatch(later -> outcomes.get(later) != Outcome.NOT_STORED);
