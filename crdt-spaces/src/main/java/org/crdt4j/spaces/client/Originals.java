@@ -79,14 +79,17 @@ final class Originals {
     /** Adds the verdicts that follow from the outcomes in a result. Returns whether there are any, so that the queue has to be issued again. */
     boolean shareOutcomes(Reissued<SyncReason> result) {
         boolean hasVerdicts = false;
+        List<Piece<SyncReason>> refused = new ArrayList<>(result.setAside());
+        setAside.forEach((work, reason) -> // a rest that is dropped may be a remover itself
+                refused.add(new Piece<>(reason, linksOf(work).rest(), CausalContext.empty(), List.of())));
         for (Reduction<SyncReason> reduction : result.reductions()) {
-            Optional<SyncReason> refusal = reasonOf(reduction.removers(), result.setAside());
+            Optional<SyncReason> refusal = reasonOf(reduction.removers(), refused);
             refusal.ifPresent(reason -> verdicts.setAside(reduction.original().entries(), reason));
             hasVerdicts |= refusal.isPresent();
         }
         for (Work work : kept) {
             Work.Links links = linksOf(work);
-            Optional<SyncReason> refusal = reasonOf(links.removers().join(links.rest()), result.setAside());
+            Optional<SyncReason> refusal = reasonOf(links.removers().join(links.rest()), refused);
             Optional<SyncReason> obstacle = reasonOf(links.removers(), result.heldBack());
             if (refusal.isPresent() && setAside.putIfAbsent(work, refusal.get()) == null) {
                 verdicts.drop(links.rest(), refusal.get());

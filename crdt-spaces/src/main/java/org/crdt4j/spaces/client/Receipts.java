@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.spaces.LostChangesException;
@@ -237,6 +238,15 @@ final class Receipts {
 
     synchronized void completeCovered() {
         waiting.complete(each -> each.stage == Stage.COVERED, null, this::afterStatus);
+    }
+
+    /** Lets the receipts succeed whose changes a server has, although it has refused the rest of their upload. */
+    synchronized void completeStored(VersionVector server) {
+        CausalContext stored = CausalContext.of(server);
+        waiting.complete(
+                each -> each.stage == Stage.COVERED && each.hasEvents() && stored.covers(each.events),
+                null,
+                this::afterStatus);
     }
 
     /** Whether no future waits. Thread-safe. */

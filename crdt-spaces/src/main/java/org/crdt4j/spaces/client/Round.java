@@ -264,6 +264,7 @@ final class Round {
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY && !track.wasTooEarly) {
             track.dropUpload(); // the next one has the server's time
         } else if (isRefusal && track.phase() instanceof Phase.Uploading upload) {
+            track.receipts.completeStored(server);
             if (!new Refusals(track, upload, server, named, refusalIn(answer)).take()) {
                 client.rounds.ended(this, true);
                 return;
