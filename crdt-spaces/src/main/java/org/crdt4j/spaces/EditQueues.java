@@ -49,6 +49,7 @@ final class EditQueues {
             try {
                 edit.run();
             } finally {
+                Thread.interrupted(); // an interrupt of this edit must not reach the next one on this thread
                 synchronized (this) {
                     if (edits.last == made) {
                         bySpace.remove(space);

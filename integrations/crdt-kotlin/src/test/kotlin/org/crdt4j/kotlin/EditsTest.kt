@@ -115,6 +115,21 @@ class EditsTest {
     }
 
     @Test
+    fun anInterruptOfOneEditDoesNotReachTheNext() = patiently {
+        open().use { spaces ->
+            val notes = spaces.space("notes")
+            val isInterrupted = CompletableDeferred<Boolean>()
+            notes.submit {
+                // These two wait together, so one thread makes them in one turn.
+                submit { Thread.currentThread().interrupt() }
+                submit { isInterrupted.complete(Thread.currentThread().isInterrupted) }
+            }
+
+            assertEquals(false, isInterrupted.await())
+        }
+    }
+
+    @Test
     fun sendingIncludesTheEditsThatWait() = patiently {
         TestServer.start().use { server ->
             val spaces = server.client("ann").spaces()
