@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -278,13 +277,13 @@ final class FieldForm {
         Object stored;
         if (element != null && present instanceof Collection<?> elements && element.fitsAll(elements)) {
             StoredList list = new StoredList(elements, element, place.toString());
-            List<?> changed = new ArrayList<>((Collection<?>) after);
-            List<Object> items = list.replacedBy(after instanceof Set ? changed : list.withUnknownParts(changed));
-            stored = after instanceof Set
-                    ? Collections.unmodifiableSet(new LinkedHashSet<>(items))
-                    : Collections.unmodifiableList(items);
+            stored = after instanceof Set<?> set
+                    ? Collections.unmodifiableSet(list.replacedBy(set))
+                    : Collections.unmodifiableList(
+                            list.replacedBy(list.withUnknownParts(new ArrayList<>((Collection<?>) after))));
         } else {
-            stored = form.stored(after);
+            Object replaced = form.isConverted() ? place.storedValue() : null;
+            stored = StoredParts.ofOne(form, replaced == null ? List.of() : List.of(replaced), after);
         }
         place.document().admit(stored);
         return () -> place.assign(stored);
@@ -298,27 +297,33 @@ final class FieldForm {
         if (after.isEmpty()) {
             return () -> place.removeOnly(Kind.MULTI_VALUE);
         }
-        Object stored = form.stored(after.iterator().next());
+        Object stored = StoredParts.of(form, form.isConverted() ? place.values() : Set.of(), new ArrayList<>(after))
+                .get(0);
         place.document().admit(stored);
         return () -> place.assignMultiValue(stored);
     }
 
     private void set(Place place, Set<?> before, Set<?> after, List<Runnable> edits) {
+        List<Object> added = new ArrayList<>();
         for (Object element : after) {
-            Object stored = form.stored(element);
-            if (!before.contains(element)) {
-                place.document().admit(stored);
-                edits.add(() -> place.add(stored));
+            if (element == null || !before.contains(element)) {
+                added.add(element); // the form refuses a null
             }
         }
+        List<Object> replaced = new ArrayList<>();
         Set<Object> removed = new HashSet<>(before);
         removed.removeIf(after::contains);
         /* an element may be stored in several integer types at once */
         for (Object stored : removed.isEmpty() ? Set.of() : place.elements()) {
             if (form.shown(stored, place.toString()).filter(removed::contains).isPresent()) {
-                edits.add(() -> place.remove(stored));
+                replaced.add(stored);
             }
         }
+        for (Object stored : StoredParts.of(form, replaced, added)) {
+            place.document().admit(stored);
+            edits.add(() -> place.add(stored));
+        }
+        replaced.forEach(stored -> edits.add(() -> place.remove(stored)));
     }
 
     /* A hidden item is in neither copy, so the edit keeps it like an item that has arrived since. */
@@ -326,7 +331,11 @@ final class FieldForm {
         StoredList present = new StoredList(
                 List.copyOf(kind == Kind.LIST ? place.list() : place.movableList()), form, place.toString());
         List<Object> old = present.storedFormOf(before);
-        List<Object> now = present.storedFormOf(present.withUnknownParts(after));
+        List<Object> changed = new ArrayList<>(present.withUnknownParts(after));
+        /* Nested collections take their form from the items that they replace, so both lists need the same source. */
+        List<Object> now = form.isConverted() && changed.stream().anyMatch(StoredPart::isContainer)
+                ? StoredList.storedFormOf(changed, before, old, form)
+                : present.storedFormOf(changed);
         Set<Object> known = new HashSet<>();
         old.forEach(item -> known.add(Contents.keyOf(item)));
         now.stream().filter(item -> !known.contains(Contents.keyOf(item))).forEach(place.document()::admit);

@@ -4,13 +4,19 @@ package org.crdt4j.document;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.sequence.ItemSources;
 
@@ -58,20 +64,59 @@ final class StoredList {
         return result;
     }
 
+    /** Returns a changed copy of an earlier list in stored form. Its unchanged items have the form that they have in that list. */
+    static List<Object> storedFormOf(List<?> changed, List<?> earlier, List<Object> earlierStored, ValueForm form) {
+        StoredList list = new StoredList(List.of(), form, "");
+        list.shown.addAll(earlier);
+        list.stored.addAll(earlierStored);
+        return list.storedFormOf(changed);
+    }
+
     /** Returns a list of the record in stored form, without the hidden items. */
     List<Object> storedFormOf(List<?> items) {
-        int[] origins = originsOf(items);
-        List<Object> result = new ArrayList<>(items.size());
+        int[] origins = originsOf(shown, items);
+        List<Object> added = new ArrayList<>();
+        int index = 0;
         for (Object item : items) {
-            int origin = origins[result.size()];
-            result.add(origin == NEW ? form.stored(item) : stored.get(origin));
+            if (origins[index++] == NEW) {
+                added.add(item);
+            }
+        }
+        Iterator<Object> written =
+                StoredParts.of(form, missingOf(stored, origins), added).iterator();
+        List<Object> result = new ArrayList<>(items.size());
+        for (int origin : origins) {
+            result.add(origin == NEW ? written.next() : stored.get(origin));
+        }
+        return result;
+    }
+
+    /** Returns the items that are the origin of no other. */
+    static <T> List<T> missingOf(List<T> items, int[] origins) {
+        BitSet staying = new BitSet();
+        Arrays.stream(origins).filter(origin -> origin != NEW).forEach(staying::set);
+        return IntStream.range(0, items.size())
+                .filter(index -> !staying.get(index))
+                .mapToObj(items::get)
+                .toList();
+    }
+
+    /** Returns a set of the record in stored form. Several stored elements can look the same, and these stay together. */
+    Set<Object> replacedBy(Set<?> elements) {
+        Set<Object> result = new LinkedHashSet<>(replacedBy(new ArrayList<>(elements)));
+        Set<Object> staying = new HashSet<>();
+        elements.forEach(element -> staying.add(Contents.keyOf(element)));
+        for (int index = 0; index < shown.size(); index++) {
+            if (staying.contains(Contents.keyOf(shown.get(index)))) {
+                result.add(stored.get(index));
+            }
         }
         return result;
     }
 
     /** Returns a list of the record in stored form. Each hidden item follows the nearest earlier item that stays. */
     List<Object> replacedBy(List<?> items) {
-        int[] origins = originsOf(items);
+        int[] origins = originsOf(shown, items);
         boolean[] stays = new boolean[shown.size()];
         Arrays.stream(origins).filter(origin -> origin != NEW).forEach(origin -> stays[origin] = true);
         List<Object> known = storedFormOf(items);
@@ -93,8 +138,8 @@ final class StoredList {
         }
     }
 
-    /* For each item, the index of the shown item that it is. Equal items are paired from both ends, and in order between them. */
-    private int[] originsOf(List<?> list) {
+    /* For each item, the index of the shown item that it is, or a negative number. Equal items are paired from both ends, and in order between them. */
+    static int[] originsOf(List<?> shown, List<?> list) {
         List<?> items = new ArrayList<>(list);
         int[] origins = new int[items.size()];
         int start = 0;

@@ -70,7 +70,14 @@ public final class StorableTypes {
                     ? inAll(arguments, Position.PLAIN)
                     : unregistered(type);
         }
-        return position == Position.PLAIN ? unregistered(type) : inConverted(declared, type, position);
+        if (position != Position.PLAIN) {
+            return inConverted(declared, type, position);
+        }
+        boolean hasConversion = Conversions.of(declared) != null;
+        return hasConversion
+                ? Optional.of(type.getName() + " is not converted in an array or in a specific class of collections."
+                        + " Declare a List, a Set or a Map of it, or register it")
+                : unregistered(type);
     }
 
     private Optional<String> inConverted(Type declared, Class<?> type, Position position) {

@@ -276,6 +276,39 @@ class TypesTest {
         assertEquals(LaterOrder(voucher, all, mapOf("a" to voucher)), dublin.doc.read<LaterOrder>())
     }
 
+    data class Ledger<P : Any>(
+        @MergeAs(Kind.REGISTER) val byName: Map<String, P>,
+        @MergeAs(Kind.REGISTER) val rows: List<List<P>>,
+        @MergeAs(Kind.REGISTER) val columns: PersistentMap<String, PersistentList<P>>,
+    )
+
+    data class Shop(val ledger: Ledger<Payment>)
+
+    data class LaterShop(val ledger: Ledger<LaterPayment>)
+
+    @Test
+    fun theUnchangedCasesInACollectionKeepThePropertiesOfALaterVersion() {
+        val (pounds, euros) = listOf<LaterPayment>(LaterPayment.Cash("GBP"), LaterPayment.Cash())
+        dublin.doc.write(LaterShop(Ledger(mapOf("a" to pounds), listOf(listOf(pounds)), persistentMapOf("a" to persistentListOf(pounds)))))
+
+        dublin.doc.update<Shop> { (old) ->
+            val columns = persistentMapOf("a" to persistentListOf<Payment>(Payment.Cash, Payment.Cash))
+            Shop(Ledger(old.byName + ("b" to Payment.Cash), listOf(old.rows[0] + Payment.Cash), columns))
+        }
+
+        val both = persistentListOf(pounds, euros)
+        assertEquals(Ledger(mapOf("a" to pounds, "b" to euros), listOf(both), persistentMapOf("a" to both)), dublin.doc.read<LaterShop>().ledger)
+    }
+
+    data class WithArray(val wanted: Array<Duration>)
+
+    @Test
+    fun anArrayOfDurationsIsRefused_withTheAdviceToUseAList() {
+        val message = assertThrows<IllegalArgumentException> { dublin.doc.write(WithArray(arrayOf(Duration.ZERO))) }.message!!
+
+        assertTrue("WithArray.wanted" in message && "Declare a List" in message, message)
+    }
+
     data class Tagged(val id: Uuid, val payment: Payment, val tags: PersistentSet<String>)
 
     @Test
