@@ -33,6 +33,7 @@ import org.crdt4j.spaces.Spaces
 import org.crdt4j.spaces.SpacesBuilder
 import org.crdt4j.spaces.sync.SyncReason
 import org.crdt4j.spaces.sync.SyncReport
+import org.crdt4j.spaces.sync.SyncStatus
 
 // snippet: kotlin-model
 data class Plan(
@@ -84,6 +85,8 @@ suspend fun rename(space: Space, name: String) = space.edit {
 // snippet: kotlin-status
 fun statusOf(report: SyncReport): String = when {
     report.hasReason(SyncReason.Kind.LOGIN_NEEDED) -> "Please log in"
+    report.state() == SyncStatus.State.DENIED -> "You have no access"
+    report.state() == SyncStatus.State.REFUSED -> "The server refuses your changes"
     report.setAside() > 0 -> "Some changes could not be sent"
     report.status().hasUnsent() -> "Not sent yet"
     !report.hasSynced() -> "Loading"
@@ -98,8 +101,11 @@ class TodoModel(private val space: Space, scope: CoroutineScope) {
     private val plan = space.document("plan")
     private val tasks = plan.items(Plan::tasks, Task::id)
 
+    // This flow starts with null, so the status appears also if the plan cannot be read.
+    private val latest = plan.watch<Plan>().stateIn(scope, SharingStarted.WhileSubscribed(), null)
+
     val state: StateFlow<TodoState> =
-        combine(plan.watch<Plan>(), space.reports()) { plan, report ->
+        combine(latest, space.reports()) { plan, report ->
             TodoState(plan?.tasks.orEmpty(), statusOf(report))
         }.stateIn(scope, SharingStarted.WhileSubscribed(5_000), TodoState())
 

@@ -46,7 +46,7 @@ class PageTest {
     private val opened = ArrayDeque<AutoCloseable>()
     private val data = Spaces.builder("server").store(MemoryStore()).open().closedLater()
     private val endpoint = SpaceEndpoint
-        .builder<String>(data, { token, _ -> Optional.of(token).filter { it != EXPIRED } }, { _, _ -> Access.WRITE })
+        .builder<String>(data, { token, _ -> Optional.of(token).filter { it != EXPIRED } }, { _, space -> ACCESS[space] ?: Access.WRITE })
         .build()
         .closedLater()
     private val server = SocketServer.builder().port(0).endpoint("/spaces", endpoint).start().closedLater()
@@ -93,6 +93,32 @@ class PageTest {
 
         assertEquals(listOf(task.copy(title = title)), data.space("home").document("plan").read<Plan>().tasks)
         assertFalse(folder.resolve("ann").exists())
+    }
+
+    @Test
+    fun theStatusSaysThatASpaceIsDenied_orThatItsChangesAreRefused() = withScreens {
+        val phone = phoneOf("ann")
+        val (denied, readOnly) = listOf("private", "notices").map { TodoModel(phone.space(it), backgroundScope) }
+        denied.state.first { it.status == "You have no access" }
+        readOnly.state.first { it.status == "All sent" }
+
+        readOnly.add("Buy milk")
+
+        readOnly.state.first { it.status == "The server refuses your changes" }
+    }
+
+    @Test
+    fun theStatusAppearsAlsoIfTheFirstValueCannotBeRead() = withScreens {
+        val space = phoneOf("ann").space("home")
+        space.edit { document("plan").update { it.at("name").assign(7) } }
+        assertTrue(runCatching { space.document("plan").find<Plan>() }.isFailure)
+        val model = TodoModel(space, backgroundScope)
+        model.state.first { it == TodoState(status = "All sent") }
+
+        space.edit { document("plan").update { it.at("name").assign("House") } }
+        model.add("Buy milk")
+
+        model.state.first { it.tasks.size == 1 }
     }
 
     @Test
@@ -175,6 +201,7 @@ class PageTest {
 
     private companion object {
         const val EXPIRED = "expired"
+        val ACCESS = mapOf("private" to Access.NONE, "notices" to Access.READ)
         val SOURCES = File("src/test/kotlin/org/crdt4j/kotlin/page")
     }
 }
