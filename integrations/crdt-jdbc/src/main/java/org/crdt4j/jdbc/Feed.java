@@ -3,6 +3,7 @@ package org.crdt4j.jdbc;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import org.crdt4j.spaces.store.QuietFollower.Backlog;
 
 /** The statements with which a store serves the readers of its feed, beyond the pages themselves. */
@@ -21,7 +22,21 @@ final class Feed {
             ) waiting where substr(space, 1, length(?)) = ?
             """;
 
+    private static final String IN_BACKLOG = "select count(*) from crdt_space"
+            + " where (dirty or (feed <> 0 and feed > ? - (select epoch from crdt_store)))"
+            + " and space in (?" + ", ?".repeat(FollowerQueue.PAGE - 1) + ")";
+
     private Feed() {}
+
+    /** Counts among one to {@link FollowerQueue#PAGE} spaces. The last name fills a shorter list, so that there is only one statement. */
+    static long countInBacklog(Session session, List<String> spaces, long after) throws SQLException {
+        Object[] values = new Object[1 + FollowerQueue.PAGE];
+        values[0] = after;
+        for (int index = 0; index < FollowerQueue.PAGE; index++) {
+            values[1 + index] = spaces.get(Math.min(index, spaces.size() - 1));
+        }
+        return session.query(IN_BACKLOG, row -> row.getLong(1), values).get(0);
+    }
 
     static Backlog backlog(Session session, String now, String prefix, long after, long upTo) throws SQLException {
         Session.Row<Backlog> backlog = row -> new Backlog(

@@ -33,13 +33,30 @@ final class FollowerDatabase implements FollowerQueue.Steps {
     /** While the pool has no connection to a primary, each transaction tries only one, so as not to empty the pool again and again. */
     private volatile boolean lacksPrimary;
 
-    /** Finds the tables of followers, and creates them if they are missing. */
-    FollowerDatabase(String name, @Nullable String schema, Duration timeout, SpaceFollower.Transactions transactions) {
+    /**
+     * Finds the tables of followers, and creates them if they are missing.
+     *
+     * @param schemaOfStore the schema that the application has named for the spaces, if any
+     */
+    FollowerDatabase(
+            String name,
+            @Nullable String schema,
+            @Nullable String schemaOfStore,
+            Duration timeout,
+            SpaceFollower.Transactions transactions) {
         this.name = name;
         this.transactions = transactions;
         begin = BEGIN.replace("{millis}", String.valueOf(timeout.toMillis()));
         kind = inTransaction(false, session -> Database.of(session.connection()));
         boolean isPostgres = kind == Database.POSTGRESQL;
+        if (isPostgres && schema == null && schemaOfStore != null) {
+            throw new IllegalStateException("the store of the follower '" + name + "' is in the schema '"
+                    + schemaOfStore
+                    + "', but the follower names no schema. It could share its progress with the follower of another"
+                    + " store, and both would miss changes. Call inSchema(\"" + schemaOfStore + "\") on the builder of"
+                    + " the follower, or name another schema that only the followers of this store use."
+                    + " In Spring Boot, set crdt4j.spaces.schema");
+        }
         names = inTransaction(isPostgres, session -> FollowerTables.findOrCreate(session, kind, schema));
         storesAllText = !isPostgres
                 || Postgres.storesAllText(

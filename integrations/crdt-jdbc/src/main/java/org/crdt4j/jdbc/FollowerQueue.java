@@ -4,10 +4,13 @@ package org.crdt4j.jdbc;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.crdt4j.jdbc.FollowerTables.Waiting;
 import org.crdt4j.spaces.store.QuietFollower.Backlog;
 import org.crdt4j.spaces.store.Store;
@@ -100,7 +103,37 @@ final class FollowerQueue {
                     ? shorter(rest.delay(), Duration.ofNanos(System.nanoTime() - created))
                     : rest.delay();
         }
-        return new SpaceFollower.Lag(stored.lag.waiting() + rest.waiting(), stored.lag.failing(), delay);
+        long fewer = Math.min(stored.lag.waiting(), rest.waiting());
+        long inBoth = fewer == 0 ? 0 : Math.min(fewer, changedAgain(stored.position)); // both may have grown since
+        return new SpaceFollower.Lag(stored.lag.waiting() + rest.waiting() - inBoth, stored.lag.failing(), delay);
+    }
+
+    /* Counts the spaces of the table that are also in the feed after a position. The two may be in different databases. */
+    private long changedAgain(long position) {
+        ToLongFunction<List<String>> inBacklog = backlogCounter(position);
+        long count = 0;
+        List<Waiting> page = steps.read(session -> tables.waitingAfter(session, "", PAGE));
+        while (!page.isEmpty()) {
+            count += inBacklog.applyAsLong(page.stream().map(Waiting::space).toList());
+            String last = page.get(page.size() - 1).key();
+            page = page.size() < PAGE ? List.of() : steps.read(session -> tables.waitingAfter(session, last, PAGE));
+        }
+        return count;
+    }
+
+    /* Reading the feed of a JdbcStore is a write, which on SQLite would wait for a handler that is stuck. */
+    private ToLongFunction<List<String>> backlogCounter(long position) {
+        Store source = store.get();
+        if (source instanceof JdbcStore jdbc) {
+            return spaces -> jdbc.countInBacklog(spaces, position);
+        }
+        Set<String> changed = new HashSet<>();
+        Page page = new Page(List.of(), position, true);
+        while (page.isFull) {
+            page = pageAfter(page.end);
+            changed.addAll(page.spaces);
+        }
+        return spaces -> spaces.stream().filter(changed::contains).count();
     }
 
     /** Copies a page of the feed into the table. The store is asked outside the transaction, because it may need the same connection. */

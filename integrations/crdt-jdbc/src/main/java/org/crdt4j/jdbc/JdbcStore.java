@@ -106,6 +106,12 @@ public final class JdbcStore implements Store {
         return this;
     }
 
+    /** Returns the schema that the application has named, if any. */
+    @Nullable
+    String namedSchema() {
+        return schema;
+    }
+
     /**
      * Creates the tables in the current schema unless it has them, and returns this store. Any number of processes may do so at once. A user
      * who may not create tables there uses those that the search path leads to. Tables that version 0.3.0 or a migration has created are
@@ -194,6 +200,11 @@ public final class JdbcStore implements Store {
         return call(
                 "read the feed",
                 ready -> ready.read(session -> Feed.backlog(session, ready.now(), prefix, after, upTo)));
+    }
+
+    /** Returns how many of some spaces are in the backlog after a position. Unlike {@link #feed}, it never waits for a writer. */
+    long countInBacklog(List<String> spaces, long after) {
+        return query("read the feed", session -> Feed.countInBacklog(session, spaces, after));
     }
 
     @InternalApi

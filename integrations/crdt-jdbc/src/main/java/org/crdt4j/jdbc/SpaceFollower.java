@@ -208,7 +208,8 @@ public final class SpaceFollower implements AutoCloseable {
 
         /**
          * Names the schema of PostgreSQL that has the tables of followers, or in which they are created. By default the follower finds them
-         * in the search path when it starts. The statements of the handler are not affected.
+         * in the search path when it starts. If the store has a {@linkplain JdbcStore#inSchema named schema}, a follower on PostgreSQL needs
+         * one too. The statements of the handler are not affected.
          *
          * @param value the exact name of a schema that exists, without quotes
          */
@@ -245,11 +246,14 @@ public final class SpaceFollower implements AutoCloseable {
          *
          * @throws org.crdt4j.spaces.store.StoreException if the database does not answer
          * @throws IllegalStateException if the name was used with another prefix, if the database is neither PostgreSQL nor SQLite, or if
-         *     only a later schema of the search path has tables that a follower has created; choose with {@link #inSchema} then
+         *     only a later schema of the search path has tables that a follower has created, or the store has a named schema and
+         *     a follower on PostgreSQL has none; choose with {@link #inSchema} then
          */
         public SpaceFollower start(Handler handler) {
             Objects.requireNonNull(handler, "handler");
-            FollowerDatabase database = new FollowerDatabase(name, schema, timeout, transactions.apply(timeout));
+            String ofStore = spaces.store() instanceof JdbcStore store ? store.namedSchema() : null;
+            FollowerDatabase database =
+                    new FollowerDatabase(name, schema, ofStore, timeout, transactions.apply(timeout));
             SpaceFollower follower =
                     new SpaceFollower(this, new Following(name, prefix, timeout, spaces, database, handler));
             follower.thread.start();

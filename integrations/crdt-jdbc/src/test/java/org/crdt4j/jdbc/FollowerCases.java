@@ -3,6 +3,7 @@ package org.crdt4j.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +27,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceChange;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.FencedException;
+import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -203,6 +205,37 @@ abstract class FollowerCases {
         add("team/red", "tea");
 
         assertEquals(1, follower.lag().waiting());
+    }
+
+    @Test
+    void lag_countsASpaceOnce_thatWaitsAndChangesAgain() throws Exception {
+        SpaceFollower follower = start(FollowerCases::copy);
+        add("user/ann", "milk");
+        follower.catchUp();
+        storeMany("user/", 600);
+        execute("insert into crdt_follower_space (follower, space, since, due, failures)"
+                + " select 'carts', space, 0, 0, 0 from crdt_space where space like 'user/%'");
+        add("user/bob", "milk");
+
+        assertEquals(602, follower.lag().waiting());
+        assertFalse(spaces.changes(0, 1).isEmpty()); // the changes now have positions in the feed
+        assertEquals(602, follower.lag().waiting());
+    }
+
+    @Test
+    void lag_countsASpaceOnce_thatIsInAStoreOfAnotherKind() {
+        spaces =
+                fixtures.closing(Spaces.builder("shop").store(new MemoryStore()).open());
+        SpaceFollower follower = start((space, connection) -> {
+            throw new IllegalStateException("no price");
+        });
+        add("user/ann", "milk");
+        add("user/bob", "milk");
+        follower.catchUp();
+        add("user/bob", "tea");
+        add("user/carol", "tea");
+
+        assertEquals(3, follower.lag().waiting());
     }
 
     @Test
