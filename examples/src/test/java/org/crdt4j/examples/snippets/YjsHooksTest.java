@@ -24,6 +24,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.yjs.YDocument;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -118,6 +119,49 @@ final class YjsHooksTest {
             awaitCalls(server);
 
             assertEquals(Set.of("deleted true false", "emptied false true"), calls);
+        }
+    }
+
+    @Test
+    void updateThatWaits_isNoEdit_untilItTakesEffect(@TempDir Path folder) throws Exception {
+        YDocument elsewhere = new YDocument();
+        elsewhere.text("title").insert(0, "a");
+        byte[] first = elsewhere.encode();
+        byte[] afterFirst = elsewhere.stateVector();
+        elsewhere.text("title").insert(1, "b");
+        elsewhere.text("title").delete(0, 1);
+        byte[] second = elsewhere.updateSince(afterFirst);
+        Map<String, String> rows = new ConcurrentHashMap<>();
+        Store store = JdbcStore.file(folder.resolve("documents.db"));
+        try (Spaces spaces = Spaces.builder("editors").store(store).open();
+                YServer server = YServer.builder(spaces)
+                        .quietPeriod(Duration.ZERO, Duration.ZERO)
+                        .firstContent((name, draft) -> {
+                            draft.text("notes").insert(0, "A Template");
+                            draft.text("notes").delete(0, 2);
+                        })
+                        .onChanged(changed -> rows.put(
+                                changed.name(),
+                                changed.content().text("notes").value()
+                                        + changed.content().text("title").value()))
+                        .start()) {
+            for (String name : List.of("completed", "shortened", "waiting")) {
+                spaces.space("doc/" + name)
+                        .confirm(() -> server.document(name).apply(second))
+                        .join();
+            }
+            awaitCalls(server);
+            assertEquals(Map.of(), rows);
+
+            spaces.space("doc/completed")
+                    .confirm(() -> server.document("completed").apply(first))
+                    .join();
+            spaces.space("doc/shortened")
+                    .confirm(() -> server.document("shortened")
+                            .update(each -> each.text("notes").delete(4, 4)))
+                    .join();
+            awaitCalls(server);
+            assertEquals(Map.of("completed", "Templateb", "shortened", "Temp"), rows);
         }
     }
 

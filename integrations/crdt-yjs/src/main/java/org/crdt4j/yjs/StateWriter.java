@@ -109,7 +109,21 @@ final class StateWriter {
         return out.toBytes();
     }
 
-    private Ranges deletedOf(ClientItems client) {
+    /** Returns the state vector and the deletes that have taken effect. Nothing that waits is included. */
+    byte[] snapshot() {
+        Map<ClientItems, Ranges> deleted = new HashMap<>();
+        for (ClientItems client : store.clients.values()) {
+            Ranges ranges = appliedDeletesOf(client);
+            if (ranges.size() > 0) {
+                deleted.put(client, ranges);
+            }
+        }
+        UpdateWriter out = UpdateWriter.of(1);
+        writeDeletes(out, deleted);
+        return new ByteOutput().octets(stateVector()).octets(out.toBytes()).toBytes();
+    }
+
+    private static Ranges appliedDeletesOf(ClientItems client) {
         Ranges ranges = new Ranges();
         for (int i = 0; i < client.size(); i++) {
             Item item = client.get(i);
@@ -117,6 +131,11 @@ final class StateWriter {
                 ranges.add(item.clock, item.end());
             }
         }
+        return ranges;
+    }
+
+    private Ranges deletedOf(ClientItems client) {
+        Ranges ranges = appliedDeletesOf(client);
         Ranges later = intake.waitingDeletes.get(client);
         if (later != null) {
             ranges.addAll(later);

@@ -493,6 +493,12 @@ public final class YDocument {
         return writer.stateVector();
     }
 
+    /** {@return bytes that are equal for documents in which the same edits have taken effect} Updates that wait do not count. */
+    @InternalApi
+    public byte[] appliedEdits() {
+        return writer.snapshot();
+    }
+
     /**
      * Returns everything that a peer lacks.
      *

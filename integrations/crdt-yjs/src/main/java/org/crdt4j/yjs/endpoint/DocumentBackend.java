@@ -21,6 +21,9 @@ interface DocumentBackend {
         return false;
     }
 
+    /** Notes that a further editor has entered the room, before that editor is synchronised. */
+    default void openedAgain() {}
+
     /** Returns how often the space around the document was deleted. */
     int deletions();
 

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.spaces.Seats;
@@ -30,15 +31,24 @@ final class FirstContent {
 
     private record Call(Thread thread, String document) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
+    private record Draft(byte[] update, String mark) {}
+
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final BiConsumer<? super String, ? super YDocument> hook;
     private final Rooms rooms;
     private final Executor threads;
+    private final FirstContentMarks marks;
 
-    FirstContent(BiConsumer<? super String, ? super YDocument> hook, Rooms rooms, Executor threads) {
+    FirstContent(
+            BiConsumer<? super String, ? super YDocument> hook,
+            Rooms rooms,
+            Executor threads,
+            FirstContentMarks marks) {
         this.hook = hook;
         this.rooms = rooms;
         this.threads = threads;
+        this.marks = marks;
     }
 
     /** Returns whether nothing was ever inserted. */
@@ -59,19 +69,20 @@ final class FirstContent {
      * @return false if there is no content, or if the hook itself is editing the document
      */
     boolean fill(String name, Space space) {
-        byte[] content = calls.contains(new Call(Thread.currentThread(), name)) ? null : askTheApplication(name);
+        Draft content = calls.contains(new Call(Thread.currentThread(), name)) ? null : askTheApplication(name);
         if (content != null) {
             store(space, content);
         }
         return content != null;
     }
 
-    private static void store(Space space, byte[] content) {
-        space.initialize(tx -> ReplicatedYDocument.of(tx, SpaceBackend.OBJECT).apply(content));
+    private void store(Space space, Draft content) {
+        marks.add(space.name(), content.mark);
+        space.initialize(tx -> ReplicatedYDocument.of(tx, SpaceBackend.OBJECT).apply(content.update));
     }
 
     /* Returns null if the hook has written nothing. */
-    private byte @Nullable [] askTheApplication(String name) {
+    private @Nullable Draft askTheApplication(String name) {
         YDocument draft = new YDocument();
         if (rooms.isKeepingDeleted) {
             draft.keepDeleted();
@@ -89,7 +100,7 @@ final class FirstContent {
             throw new LimitExceededException("the content has " + content.length
                     + " bytes, but the limit for a document is " + rooms.limits.documentBytes());
         }
-        return Arrays.equals(content, empty) ? null : content;
+        return Arrays.equals(content, empty) ? null : new Draft(content, FirstContentMarks.nameOf(draft));
     }
 
     /** The first content of one room. */
@@ -100,9 +111,11 @@ final class FirstContent {
         private final Seats.Seat seat;
         private final ReplicatedYDocument document;
         private final AtomicBoolean isRunning = new AtomicBoolean();
-        private volatile boolean isDone;
+        private final AtomicLong openings = new AtomicLong(1);
+        private volatile boolean isWritten;
 
-        /* Only the running attempt writes these. */
+        /* Only the running attempt writes these. The first counts the openings for which the hook has had no content. */
+        private volatile long answered;
         private volatile long pause;
         private volatile long retryAt = rooms.nanoTime.getAsLong();
 
@@ -113,20 +126,30 @@ final class FirstContent {
             this.document = ReplicatedYDocument.of(seat.replica(), SpaceBackend.OBJECT);
         }
 
-        /** Returns whether the document has its content, or gets none. */
+        /** Returns whether the document has its content, or gets none until it is opened again. */
         boolean isDone() {
-            return isDone;
+            return isWritten || answered == openings.get();
+        }
+
+        /** Asks again for a further editor, unless the document is written. The application may have got content since its last answer. */
+        void openedAgain() {
+            if (!noticeContent()) {
+                openings.incrementAndGet();
+                resume();
+            }
+        }
+
+        private boolean noticeContent() {
+            if (!isWritten && (document.generation() > 0 || !document.read(FirstContent::isUnwritten))) {
+                isWritten = true;
+            }
+            return isWritten;
         }
 
         /** Notices content that another process has stored, or else begins an attempt if one is due. */
         void resume() {
-            if (isDone) {
-                return;
-            }
-            if (document.generation() > 0 || !document.read(FirstContent::isUnwritten)) {
-                isDone = true;
-            } else if (isRunning.compareAndSet(false, true)) {
-                if (!isDone && rooms.nanoTime.getAsLong() - retryAt >= 0) {
+            if (!isDone() && !noticeContent() && isRunning.compareAndSet(false, true)) {
+                if (!isDone() && rooms.nanoTime.getAsLong() - retryAt >= 0) {
                     threads.execute(this::attempt);
                 } else {
                     isRunning.set(false);
@@ -135,13 +158,16 @@ final class FirstContent {
         }
 
         private void attempt() {
+            long asked = openings.get();
             try {
-                byte[] content = askTheApplication(name);
+                Draft content = askTheApplication(name);
                 if (!seat.isOver()) { // a late answer must not bring back a document that was deleted meanwhile
                     if (content != null) {
                         store(space, content);
+                        isWritten = true;
                     }
-                    isDone = true;
+                    answered = asked;
+                    pause = 0;
                 }
             } catch (Throwable failure) { // Kotlin code throws checked exceptions too
                 YSession.LOGGER.log(
@@ -154,7 +180,7 @@ final class FirstContent {
                 isRunning.set(false);
             }
             Room room = rooms.find(name);
-            if (room != null && isDone) {
+            if (room != null && (isWritten || answered == asked)) {
                 boolean unused = room.resume();
             }
         }

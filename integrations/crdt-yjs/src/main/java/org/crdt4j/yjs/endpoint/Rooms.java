@@ -52,9 +52,19 @@ final class Rooms {
             Room room = await(present);
             YSession session = room.isCurrent() ? room.enter(sessions) : null;
             if (session != null) {
-                return session;
+                return joined(room, session);
             }
             byName.remove(name, present);
+        }
+    }
+
+    private static YSession joined(Room room, YSession session) {
+        try {
+            room.backend.openedAgain();
+            return session;
+        } catch (RuntimeException | Error failure) {
+            session.close();
+            throw failure;
         }
     }
 

@@ -54,6 +54,13 @@ final class SpaceBackend implements DocumentBackend {
     }
 
     @Override
+    public void openedAgain() {
+        if (firstContent != null) {
+            firstContent.openedAgain();
+        }
+    }
+
+    @Override
     public int deletions() {
         return seat.generation();
     }

@@ -36,14 +36,21 @@ final class SpaceSource implements DocumentSource {
      * What is stored of a document at one moment.
      *
      * @param update empty if the document has no content
+     * @param hasUpdates whether the document has got an update other than its first content
      * @param followsDeletion whether a document of this name or its space was ever deleted
+     * @param mark the name of the mark for the content, if its only edits may be updates that wait
      */
-    private record Stored(Optional<byte[]> update, boolean isEdited, boolean followsDeletion) {}
+    private record Stored(
+            Optional<byte[]> update,
+            boolean hasUpdates,
+            boolean followsDeletion,
+            @Nullable String mark) {}
 
     private final Spaces spaces;
     private final String prefix;
     private final Seats seats;
     private final Rooms rooms;
+    private final FirstContentMarks marks;
     private final Subscription signals;
 
     /* by the name of the space */
@@ -57,6 +64,7 @@ final class SpaceSource implements DocumentSource {
     SpaceSource(Spaces spaces, String prefix, YLimits limits, LongSupplier nanoTime) {
         this.spaces = spaces;
         this.prefix = prefix;
+        this.marks = new FirstContentMarks(spaces);
         this.seats = new Seats(spaces, ReplicatedYDocument.type());
         seats.expectDense(prefix);
         this.rooms = new Rooms(name -> open(name, nanoTime), limits, nanoTime);
@@ -67,7 +75,7 @@ final class SpaceSource implements DocumentSource {
     public void start(Hooks.Settings hooks, Executor threads, Consumer<String> accessChanged) {
         onAccessChanged = name -> threads.execute(() -> accessChanged.accept(name));
         if (hooks.firstContent != null) {
-            firstContent = new FirstContent(hooks.firstContent, rooms, threads);
+            firstContent = new FirstContent(hooks.firstContent, rooms, threads, marks);
         }
         Consumer<? super YChangedDocument> onChanged = hooks.onChanged;
         if (onChanged != null) {
@@ -92,8 +100,10 @@ final class SpaceSource implements DocumentSource {
             };
             copies.read(update, copy -> {
                 Stored stored = Objects.requireNonNull(last.get());
-                if (stored.isEdited || stored.followsDeletion) { // otherwise the application has all that there is
-                    hook.accept(new YChangedDocument(name, version, copy, stored.isEdited, changed.authors()));
+                boolean isEdited =
+                        stored.hasUpdates && (stored.mark == null || !marks.contains(changed.space(), stored.mark));
+                if (isEdited || stored.followsDeletion) { // otherwise the application has all that there is
+                    hook.accept(new YChangedDocument(name, version, copy, isEdited, changed.authors()));
                 }
                 return true;
             });
@@ -117,7 +127,8 @@ final class SpaceSource implements DocumentSource {
                 return new Stored(
                         update,
                         update.isPresent() && document.isEdited(),
-                        seat.generation() > 0 || document.generation() > 0);
+                        seat.generation() > 0 || document.generation() > 0,
+                        content.isWaiting() ? FirstContentMarks.nameOf(content) : null);
             });
             seat.awaitConfirmation();
             return stored;

@@ -156,6 +156,42 @@ final class HooksTest {
     }
 
     @Test
+    void firstContent_isAskedForEachEditor_untilTheDocumentIsWritten() {
+        YEditors editors = start(builder -> builder.firstContent((name, draft) -> {
+            calls.incrementAndGet();
+            if (gate.isDone()) {
+                write(draft, "Article");
+            }
+        }));
+        Page ann = new Page(editors, "notes", "ann").saved();
+        assertEquals("", new Page(editors, "notes", "bob").saved().text());
+        gate.complete(null);
+
+        assertEquals("Article", new Page(editors, "notes", "carol").saved().text());
+        ann.until(() -> ann.text().equals("Article"));
+        assertEquals("Article", new Page(editors, "notes", "dan").saved().text());
+        assertEquals(3, calls.get());
+    }
+
+    @Test
+    void emptyFirstContent_doesNotCountForAnEditorWhoCameDuringTheCall() {
+        YEditors editors = start(builder -> builder.firstContent((name, draft) -> {
+            if (calls.incrementAndGet() == 1) {
+                gate.join();
+            } else {
+                write(draft, "Article");
+            }
+        }));
+        Page ann = new Page(editors, "notes", "ann");
+        Line.until(() -> calls.get() == 1);
+        Page bob = new Page(editors, "notes", "bob");
+        gate.complete(null);
+
+        assertEquals("Article", bob.saved().text());
+        assertEquals("Article", ann.saved().text());
+    }
+
+    @Test
     void editsFromJava_comeOnTopOfTheFirstContent_whichIsAskedForOnce() {
         YEditors editors = start(builder -> builder.keepDeleted().firstContent((name, draft) -> {
             calls.incrementAndGet();

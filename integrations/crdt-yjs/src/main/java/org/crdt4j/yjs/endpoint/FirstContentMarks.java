@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.yjs.YDocument;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The marks by which a document is recognised that has only its first content in effect. The operations of a space cannot tell that, since an
+ * update that waits for a missing one is an operation too. Thread-safe.
+ *
+ * <p>The name of a mark is a digest of the IDs in a draft, and has none of its content. So processes that offer different drafts together do
+ * not overwrite each other's marks.
+ */
+final class FirstContentMarks {
+
+    private static final String PREFIX = "first-content/1/";
+
+    private final Spaces spaces;
+
+    FirstContentMarks(Spaces spaces) {
+        this.spaces = spaces;
+    }
+
+    /** Returns the name of the mark for the edits that are in effect in a document. */
+    static String nameOf(YDocument document) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(document.appliedEdits());
+            return PREFIX + HexFormat.of().formatHex(digest);
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("every Java platform has SHA-256", missing);
+        }
+    }
+
+    /** Writes the mark of a draft. Call it before the draft is stored. */
+    void add(String space, String name) {
+        Store store = spaces.store();
+        Map<String, byte @Nullable []> mark = new HashMap<>();
+        mark.put(name, new byte[] {1});
+        int generation =
+                store.heads(List.of(space)).getOrDefault(space, Store.Head.NONE).generation();
+        store.mark(space, generation, name, null, mark);
+    }
+
+    boolean contains(String space, String name) {
+        return spaces.store().mark(space, name) != null;
+    }
+}
