@@ -40,6 +40,7 @@ final class FirstContentMarks {
     }
 
     /** Writes the mark of a draft. Call it before the draft is stored. */
+    @SuppressWarnings("NullAway") // does not see the annotation of the values in the class file of the interface
     void add(String space, String name) {
         Store store = spaces.store();
         Map<String, byte @Nullable []> mark = new HashMap<>();
