@@ -28,6 +28,8 @@ public final class Records {
         }
     }
 
+    public record UncheckedAddress(String city, int floor) {}
+
     public record Step(String id, String title, boolean done) {}
 
     public record Job(

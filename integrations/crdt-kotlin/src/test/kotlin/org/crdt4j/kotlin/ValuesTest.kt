@@ -92,7 +92,7 @@ class ValuesTest {
 
     @Test
     fun aNullIsRefusedWhereTheTypeExcludesIt() {
-        val bytes = codec<Records.Address>().write(Records.Address(null, 2))
+        val bytes = codec<Records.UncheckedAddress>().write(Records.UncheckedAddress(null, 2))
 
         assertThrows<IncompatibleTypeException> { codec<Address>().read(bytes) }
         assertThrows<IncompatibleTypeException> { codec<Hidden>().read(bytes) }
