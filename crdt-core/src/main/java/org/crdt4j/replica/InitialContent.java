@@ -183,7 +183,8 @@ public final class InitialContent {
     /** Returns the initial content in work that was set aside, as far as it is still one push for each object. */
     public List<Event> contentInWork(List<byte[]> messages) {
         return contentIn(messages).stream()
-                .filter(content -> state.codec().decode(MessageFormat.INSTANCE, content.message()) instanceof Message.Push)
+                .filter(content ->
+                        state.codec().decode(MessageFormat.INSTANCE, content.message()) instanceof Message.Push)
                 .toList();
     }
 

@@ -80,7 +80,8 @@ final class Originals {
     boolean shareOutcomes(Reissued<SyncReason> result) {
         boolean hasVerdicts = false;
         List<Piece<SyncReason>> refused = new ArrayList<>(result.setAside());
-        setAside.forEach((work, reason) -> // a rest that is dropped may be a remover itself
+        setAside.forEach(
+                (work, reason) -> // a rest that is dropped may be a remover itself
                 refused.add(new Piece<>(reason, linksOf(work).rest(), CausalContext.empty(), List.of())));
         for (Reduction<SyncReason> reduction : result.reductions()) {
             Optional<SyncReason> refusal = reasonOf(reduction.removers(), refused);

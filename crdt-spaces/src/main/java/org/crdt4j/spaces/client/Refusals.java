@@ -168,7 +168,8 @@ record Refusals(
         /* An upload that could not leave that content out would be the same the next time. */
         boolean isRepeated = upload.plan().partsOfAttempt() == 0
                 && refused.keySet().stream()
-                        .anyMatch(entry -> isInitial(entry) && upload.plan().included().contains(entry.origin()));
+                        .anyMatch(entry ->
+                                isInitial(entry) && upload.plan().included().contains(entry.origin()));
         return initialised.isEmpty() || isRepeated ? Outcome.NOT_IN_THE_WAY : Outcome.TAKEN;
     }
 
