@@ -132,7 +132,7 @@ public final class FieldObject<T extends CausalCrdt<S, C>, S extends DotStore<S>
         return over(after).change(content(before), content(kind == Kind.REGISTER ? withoutLostDefaults(after) : after));
     }
 
-    /* Nobody has chosen an initial value over the one that wins, so it is not reported as overruled. */
+    /* No user has chosen an initial value over the one that wins, so it is not reported as overruled. */
     @SuppressWarnings("unchecked") // the store of a register
     private static FieldStore withoutLostDefaults(FieldStore register) {
         DotFun<Stamped<Object>> writes = (DotFun<Stamped<Object>>) register.content();
