@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
 
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,10 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.document.Document;
-import org.crdt4j.document.Kind;
 import org.crdt4j.document.Path;
 import org.crdt4j.document.Policy;
 import org.crdt4j.document.ProtectedItems;
@@ -67,7 +64,7 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
                 }
             }
             for (Map.Entry<String, ProtectedItems> items : inItems.entrySet()) {
-                if (isChanged(upload, name, items.getValue(), path -> upload.deletesDocument(name, path))) {
+                if (isChanged(upload, name, items.getValue())) {
                     return refusal(items.getKey(), name);
                 }
             }
@@ -79,8 +76,8 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
         return Verdict.refuse("clients cannot change '" + component + "' of '" + name + "'");
     }
 
-    private static boolean isChanged(
-            Upload upload, String name, ProtectedItems items, Predicate<List<String>> deletes) {
+    private static boolean isChanged(Upload upload, String name, ProtectedItems items) {
+        Predicate<List<String>> deletes = path -> upload.deletesDocument(name, path);
         return upload.before()
                 .document(name)
                 .read((Document before) -> upload.after()
@@ -98,17 +95,8 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
         List<List<String>> paths = upload.after()
                 .document(name)
                 .read((Document document) -> Policy.ofAny(type).storedPathsOf(document, component));
-        return isChanged(upload, name, ProtectedItems.ofField(type, component), path -> false)
-                || paths.stream()
-                        .anyMatch(path -> isUpdated(upload, name, path)
-                                || (isStored(upload, name, path) && isInsideDeletion(upload, name, path)));
-    }
-
-    private static boolean isStored(Upload upload, String name, List<String> path) {
-        return upload.after()
-                .document(name)
-                .read((Document document) -> Arrays.stream(Kind.values())
-                        .anyMatch(kind -> document.field(new Path(path, kind)).isPresent()));
+        return isChanged(upload, name, ProtectedItems.ofField(type, component))
+                || paths.stream().anyMatch(path -> isUpdated(upload, name, path));
     }
 
     private static boolean isUpdated(Upload upload, String name, List<String> stored) {
@@ -122,11 +110,6 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
             }
         }
         return false;
-    }
-
-    private static boolean isInsideDeletion(Upload upload, String name, List<String> stored) {
-        return IntStream.range(0, stored.size())
-                .anyMatch(depth -> upload.deletesDocument(name, stored.subList(0, depth)));
     }
 
     /* A component that cannot be read is represented by the reason, so that damaging it counts as a change. */

@@ -168,4 +168,42 @@ final class RulesOnRecordsTest {
         assertEquals(List.of(), refusals());
         assertEquals(new Draft(true, "July"), office.document("draft").read(Draft.class));
     }
+
+    @Test
+    void newDocumentWithTheDefaultsOfProtectedComponents_isAccepted() {
+        Offer offer = Offer.of("Roof", new Fee(0, 19), 0);
+        ann.space("s").document("draft").write(new Draft(false, "July"));
+        ann.space("s").document("offer").write(offer);
+
+        assertEquals(List.of(), refusals());
+        assertEquals(new Draft(false, "July"), office.document("draft").read(Draft.class));
+        assertEquals(offer, office.document("offer").read(Offer.class));
+    }
+
+    @Test
+    void initialContentWithTheDefaultsOfProtectedComponents_isAccepted() {
+        Offer offer = Offer.of("Roof", new Fee(0, 19), 0);
+        ann.space("s").initialize(tx -> {
+            tx.document("draft").write(new Draft(false, "July"));
+            tx.document("offer").write(offer);
+        });
+        ann.space("s").document("draft").update(it -> it.at("title").assign("August"));
+        ann.space("s").document("offer").update(it -> it.at("title").assign("Roof"));
+
+        assertEquals(List.of(), refusals());
+        assertEquals(new Draft(false, "August"), office.document("draft").read(Draft.class));
+        assertEquals(offer, office.document("offer").read(Offer.class));
+    }
+
+    @Test
+    void documentThatIsDeletedAndWrittenAgainWithDefaults_isAccepted() {
+        ann.space("s").document("draft").write(new Draft(false, "July"));
+        ann.synced("s").update(tx -> {
+            tx.document("draft").delete();
+            tx.document("draft").write(new Draft(false, "August"));
+        });
+
+        assertEquals(List.of(), refusals());
+        assertEquals(new Draft(false, "August"), office.document("draft").read(Draft.class));
+    }
 }
