@@ -16,6 +16,7 @@ import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -42,22 +43,46 @@ public final class DotlessChanges {
         this.codec = codec;
         this.types = types;
         this.seen = seen;
-        for (byte[] message : messages) {
-            pushesIn(message).stream()
+        List<Message.Part> pieces = new ArrayList<>();
+        for (byte[] bytes : messages) {
+            Message message = codec.decode(MessageFormat.INSTANCE, bytes);
+            PushJoin.pushesIn(message).stream()
                     .filter(push -> !push.origin().equals(Surroundings.COUNTS))
                     .forEach(push -> push.parts().forEach(part -> add(push.origin(), part)));
+            if (message instanceof Message.Rows state) {
+                state.rows().stream().filter(this::isAllUnsent).forEach(row -> addState(row.clock(), row));
+            } else if (message instanceof Message.Piece piece) {
+                pieces.add(new Message.Part(0, 0, piece.row()));
+                if (piece.isLast() && isAllUnsent(piece.row())) {
+                    joined(Effect.Key.of(piece.row()), pieces)
+                            .forEach(row -> addState(piece.row().clock(), row));
+                }
+                pieces = piece.isLast() ? new ArrayList<>() : pieces;
+            }
         }
     }
 
-    private List<Message.AnyPush> pushesIn(byte[] message) {
-        return PushJoin.pushesIn(codec.decode(MessageFormat.INSTANCE, message));
+    /* A snapshot from before the first sign-in has such states. Each can stand for the deltas of its object. */
+    private boolean isAllUnsent(Message.Row state) {
+        return isDotless(state.type())
+                && state.clock().origins().stream()
+                        .allMatch(origin -> seen.get(origin) == 0 || InitialIds.isInitial(origin));
+    }
+
+    private void addState(VersionVector clock, Message.Row state) {
+        Message.Row delta = Message.Row.ofDelta(state.name(), types.find(state.type()), state.content());
+        clock.forEach((origin, last) -> add(origin, new Message.Part(0, last, delta)));
+    }
+
+    private boolean isDotless(String name) {
+        CrdtType<?, ?, ?> type = types.get(name);
+        return type != null && !(type instanceof CausalType);
     }
 
     private void add(ReplicaId origin, Message.Part part) {
         Effect.Key key = Effect.Key.of(part.row());
-        CrdtType<?, ?, ?> type = types.get(key.type());
         long reached = reached(key, origin);
-        if (type != null && !(type instanceof CausalType) && part.previous() <= reached && reached < part.last()) {
+        if (isDotless(key.type()) && part.previous() <= reached && reached < part.last()) {
             runs.computeIfAbsent(key, any -> new LinkedHashMap<>())
                     .computeIfAbsent(origin, any -> new ArrayList<>())
                     .add(part);

@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -119,6 +121,26 @@ final class FirstSignInTest {
                         .forEach(each -> tx.map("large").put(each, each))));
         devices.device(() -> "ann", new Cable(server.endpoint()), file).synced("s");
         assertEquals(20_000, server.space("s").map("large").size());
+    }
+
+    @Test
+    void refusedContentOfASnapshotIsSetAsideWithoutTheContentOfOthers() {
+        Server strict = devices.server(
+                new MemoryStore(),
+                settings -> settings,
+                endpoint -> endpoint.rule((user, upload) -> Verdict.refuse("it is closed")));
+        Space office = strict.space("s");
+        done(office.confirm(() -> office.growOnlySet("tags").add("theirs")));
+        withoutServer(alone -> {
+            Space space = alone.space("s");
+            done(space.confirm(() -> space.growOnlySet("tags").add("mine")));
+            space.history().erase();
+        });
+        Device ann = devices.device(() -> "ann", new Cable(strict.endpoint()), file);
+        until(() -> !ann.spaces().sync().setAside().isEmpty());
+
+        ReplicaObjects work = ann.spaces().sync().setAside().get(0).read();
+        assertEquals(Set.of("mine"), work.growOnlySet("tags").snapshot());
     }
 
     @Test
