@@ -10,12 +10,14 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.replica.initial.InitialEvents;
 import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
@@ -38,51 +40,90 @@ public final class DotlessChanges {
     /* For each object and origin, the parts that follow the version without a gap. */
     private final Map<Effect.Key, Map<ReplicaId, List<Message.Part>>> runs = new LinkedHashMap<>();
 
+    /* The objects as the messages so far have left them, and the events that the states among those messages include. */
+    private final Map<Effect.Key, Crdt<?, ?>> copies = new HashMap<>();
+    private VersionVector inStates = VersionVector.empty();
+
+    /* the pieces so far of a state that is too large for one message */
+    private final List<Message.Part> pieces = new ArrayList<>();
+
     /** Takes the deltas from messages, which are in the order in which they were applied. */
     public DotlessChanges(Codec codec, KnownTypes types, VersionVector seen, List<byte[]> messages) {
         this.codec = codec;
         this.types = types;
         this.seen = seen;
-        List<Message.Part> pieces = new ArrayList<>();
-        for (byte[] bytes : messages) {
-            Message message = codec.decode(MessageFormat.INSTANCE, bytes);
-            PushJoin.pushesIn(message).stream()
-                    .filter(push -> !push.origin().equals(Surroundings.COUNTS))
-                    .forEach(push -> push.parts().forEach(part -> add(push.origin(), part)));
-            if (message instanceof Message.Rows state) {
-                state.rows().stream().filter(this::isAllUnsent).forEach(row -> addState(row.clock(), row));
-            } else if (message instanceof Message.Piece piece) {
-                pieces.add(new Message.Part(0, 0, piece.row()));
-                if (piece.isLast() && isAllUnsent(piece.row())) {
-                    joined(Effect.Key.of(piece.row()), pieces)
-                            .forEach(row -> addState(piece.row().clock(), row));
-                }
-                pieces = piece.isLast() ? new ArrayList<>() : pieces;
+        messages.forEach(message -> take(codec.decode(MessageFormat.INSTANCE, message)));
+    }
+
+    private void take(Message message) {
+        inStates = inStates.join(PushJoin.headerOf(message));
+        PushJoin.pushesIn(message).stream()
+                .filter(push -> !push.origin().equals(Surroundings.COUNTS))
+                .forEach(push -> push.parts().forEach(part -> takePart(push.origin(), part)));
+        if (message instanceof Message.Rows state) {
+            state.rows().forEach(row -> takeState(row, row.clock()));
+        } else if (message instanceof Message.Piece piece && isDotless(piece.row())) {
+            if (piece.index() == 0) {
+                pieces.clear();
+            }
+            pieces.add(new Message.Part(0, 0, piece.row()));
+            if (piece.isLast()) {
+                joined(Effect.Key.of(piece.row()), pieces)
+                        .forEach(row -> takeState(row, piece.row().clock()));
             }
         }
     }
 
-    /* A snapshot from before the first sign-in has such states. Each can stand for the deltas of its object. */
-    private boolean isAllUnsent(Message.Row state) {
-        return isDotless(state.type())
-                && state.clock().origins().stream()
-                        .allMatch(origin -> seen.get(origin) == 0 || InitialIds.isInitial(origin));
+    /* An upload of a state makes events that change nothing on the device. They repeat whole objects, with the content of other users. */
+    private void takePart(ReplicaId origin, Message.Part part) {
+        if (isDotless(part.row())) {
+            Effect.Key key = Effect.Key.of(part.row());
+            boolean isRepetition = !grows(part.row()) && part.last() > inStates.get(origin);
+            add(
+                    origin,
+                    isRepetition
+                            ? new Message.Part(part.previous(), part.last(), empty(key, types.find(key.type())))
+                            : part);
+        }
     }
 
-    private void addState(VersionVector clock, Message.Row state) {
-        Message.Row delta = Message.Row.ofDelta(state.name(), types.find(state.type()), state.content());
-        clock.forEach((origin, last) -> add(origin, new Message.Part(0, last, delta)));
+    /* A snapshot from before the first sign-in has states of which all events are unsent. Such a state stands for their deltas. */
+    private void takeState(Message.Row state, VersionVector clock) {
+        if (!isDotless(state)) {
+            return;
+        }
+        boolean unused = grows(state);
+        if (clock.origins().stream().allMatch(origin -> seen.get(origin) == 0 || InitialIds.isInitial(origin))) {
+            Message.Row delta = Message.Row.ofDelta(state.name(), types.find(state.type()), state.content());
+            clock.forEach((origin, last) -> add(origin, new Message.Part(0, last, delta)));
+        }
     }
 
-    private boolean isDotless(String name) {
-        CrdtType<?, ?, ?> type = types.get(name);
+    private boolean isDotless(Message.Row row) {
+        CrdtType<?, ?, ?> type = types.get(row.type());
         return type != null && !(type instanceof CausalType);
+    }
+
+    /* Joins a row into the copy of its object, and returns whether it may have added something. */
+    private boolean grows(Message.Row row) {
+        try {
+            return grows(row, types.find(row.type()));
+        } catch (RuntimeException unreadable) { // it is better to keep too much than to lose a change
+            return true;
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the key names the type of the copy
+    private <D extends Delta<D>> boolean grows(Message.Row row, CrdtType<?, D, ?> type) {
+        Crdt<D, ?> copy = (Crdt<D, ?>) copies.computeIfAbsent(
+                Effect.Key.of(row), any -> type.create(InitialEvents.context(InitialIds.SHARED, 0)));
+        return copy.join(codec.decode(type.format(), row.content()));
     }
 
     private void add(ReplicaId origin, Message.Part part) {
         Effect.Key key = Effect.Key.of(part.row());
         long reached = reached(key, origin);
-        if (isDotless(key.type()) && part.previous() <= reached && reached < part.last()) {
+        if (part.previous() <= reached && reached < part.last()) {
             runs.computeIfAbsent(key, any -> new LinkedHashMap<>())
                     .computeIfAbsent(origin, any -> new ArrayList<>())
                     .add(part);
