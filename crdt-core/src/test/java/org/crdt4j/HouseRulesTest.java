@@ -71,9 +71,9 @@ final class HouseRulesTest {
             Map.entry("identity", 9),
             Map.entry("past", 9),
             Map.entry("repair", 9),
-            Map.entry("upload", 10),
             Map.entry("initial", 10),
-            Map.entry("queue", 11),
+            Map.entry("upload", 11),
+            Map.entry("queue", 12),
             Map.entry("rights", 9));
 
     /**
