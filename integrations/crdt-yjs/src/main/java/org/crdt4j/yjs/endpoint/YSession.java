@@ -42,6 +42,11 @@ public final class YSession implements AutoCloseable {
 
     static final Logger LOGGER = System.getLogger("org.crdt4j.yjs");
 
+    private static final String NO_MEMORY = "the server has no memory for this edit now";
+
+    /* Hocuspocus has a reason only for a refused token or a closed document, and a page would stop editing after either. */
+    private static final String NO_MEMORY_AS_JSON = "{\"crdt4j\":\"no-memory\",\"reason\":\"" + NO_MEMORY + "\"}";
+
     private static final int LONGEST_KEYSTROKE = 1_000;
     private static final int LONGEST_KEPT_REQUEST = 64 << 10;
 
@@ -264,7 +269,7 @@ public final class YSession implements AutoCloseable {
         } else if (room.backend.awaitsFirstContent()) {
             putOff(update, isAnswer);
         } else if (!applyIfThereIsRoom(update, isAnswer, author)) {
-            String reason = lacksMemory ? "the server has no memory for this edit now" : "this document is full";
+            String reason = lacksMemory ? NO_MEMORY : "this document is full";
             deny(update, isAnswer && protocol == Protocol.HOCUSPOCUS, reason);
         }
     }
@@ -324,6 +329,9 @@ public final class YSession implements AutoCloseable {
             String withMemory = mayPass ? "has no room for an update now" : "is full: edits are refused";
             String state = isForMemory ? "takes no edits now, because the server lacks memory" : withMemory;
             LOGGER.log(Level.WARNING, () -> "the document '" + room.name + "' " + state);
+            if (isForMemory) {
+                sendStateless(Messages.stateless(NO_MEMORY_AS_JSON));
+            }
         }
         lacksMemory = isForMemory;
         isFull = true;

@@ -169,6 +169,12 @@ final class DocumentsInSpacesTest {
 
         bob.receive(Messages.sync(Messages.UPDATE, page.encode()));
         Line.until(() -> heard.stream().anyMatch(each -> each.endsWith("the server has no memory for this edit now")));
+        ann.type("a");
+        ann.type("b");
+        String notice = "{\"crdt4j\":\"no-memory\",\"reason\":\"the server has no memory for this edit now\"}";
+        ann.until(() -> ann.events.contains(notice));
+        assertEquals(List.of("read-write", notice), ann.events);
+        assertEquals(2, ann.unsynced);
         List<String> refused = new CopyOnWriteArrayList<>();
         openPlain(editors, "three", refused);
         Line.until(() -> refused.contains("the server has no memory for this document now"));
