@@ -33,6 +33,8 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.endpoint.YEditors;
+import org.crdt4j.yjs.endpoint.YGrant;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,6 +110,27 @@ final class MovingInTest {
             Files.write(folder.resolve("notes"), source.encode());
             assertEquals(1, YImport.into(spaces).fromFolder(folder).imported());
             assertEquals(Map.of("doc/notes", "Agenda"), texts(spaces));
+        }
+    }
+
+    @Test
+    void documentThatHasGotFirstContentAfterItsDeletion_isNotDoubled() throws Exception {
+        try (Spaces spaces = Spaces.builder("editors").store(new MemoryStore()).open();
+                YEditors editors = YEditors.builder(spaces)
+                        .access(request -> YGrant.write("ann"))
+                        .firstContent((name, draft) -> draft.text("t").insert(0, "Agenda"))
+                        .build()) {
+            ReplicatedYDocument notes = ReplicatedYDocument.of(spaces.space("doc/notes"), "document");
+            notes.update(page -> page.text("t").insert(0, "Old"));
+            notes.delete();
+            editors.document("notes").update(page -> page.text("t").insert(6, "!"));
+
+            Files.write(folder.resolve("notes"), type("Agenda"));
+            Map<String, String> refused =
+                    YImport.into(spaces).fromFolder(folder).refused();
+
+            assertTrue(refused.getOrDefault("notes", "").contains("first content"), refused.toString());
+            assertEquals("Agenda!", notes.read(page -> page.text("t").value()));
         }
     }
 

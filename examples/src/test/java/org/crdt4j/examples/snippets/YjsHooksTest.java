@@ -95,6 +95,36 @@ final class YjsHooksTest {
     }
 
     @Test
+    void row_survivesTheDeletionOfItsDocument_andTheNextEdit(@TempDir Path folder) throws Exception {
+        Map<String, String> pages = new ConcurrentHashMap<>(Map.of("terms", page("Old"), "plans", page("Old")));
+        List<String> calls = new CopyOnWriteArrayList<>();
+        Store store = JdbcStore.file(folder.resolve("documents.db"));
+        try (Spaces spaces = Spaces.builder("editors").store(store).open();
+                YServer server = PageServer.serve(spaces, 0, pages, calls::add)) {
+            for (String name : List.of("terms", "plans")) {
+                new Page(server.port(), "/" + name).close();
+                spaces.space("doc/" + name)
+                        .confirm(server.document(name)::delete)
+                        .join();
+                pages.put(name, page("New"));
+            }
+
+            new Page(server.port(), "/terms").close();
+            spaces.space("doc/plans")
+                    .confirm(() -> server.document("plans")
+                            .update(each -> each.xml("default").insertElement(1, "rule")))
+                    .join();
+            awaitCalls(server);
+
+            assertEquals(
+                    "<paragraph>New</paragraph>",
+                    server.document("terms").read(each -> each.xml("default").value()));
+            assertEquals(Set.of("[] changed plans"), Set.copyOf(calls));
+            assertTrue(pages.get("plans").matches(".*New.*rule.*"), pages.get("plans"));
+        }
+    }
+
+    @Test
     void documentThatWasNeverEditedOrDeleted_causesNoCall(@TempDir Path folder) throws Exception {
         Set<String> calls = ConcurrentHashMap.newKeySet();
         Store store = JdbcStore.file(folder.resolve("documents.db"));

@@ -8,6 +8,7 @@ import org.crdt4j.spaces.Seats;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.endpoint.DraftClaim;
 
 /**
  * Keeps an import from doubling a document. One that was opened here before its import has got its text as first content, and Yjs would put
@@ -17,9 +18,11 @@ final class FirstContentCheck {
 
     private static final byte[] NOTHING = new YDocument().stateVector();
 
+    private final Spaces spaces;
     private final Seats seats;
 
     FirstContentCheck(Spaces spaces) {
+        this.spaces = spaces;
         seats = new Seats(spaces, ReplicatedYDocument.type());
     }
 
@@ -43,7 +46,8 @@ final class FirstContentCheck {
 
     private boolean hasFirstContent(String space) {
         try (Seats.Seat seat = seats.take(space)) {
-            return seat.replica().version().origins().stream().anyMatch(InitialContent::isContent);
+            return seat.replica().version().origins().stream().anyMatch(InitialContent::isContent)
+                    || DraftClaim.exists(spaces.store(), space, seat.replica());
         }
     }
 }

@@ -37,7 +37,7 @@ public final class ReplicatedYDocument {
     /* the generation to which this handle is limited, if any */
     private final OptionalLong generation;
 
-    /* gives a document that was never written its content, and returns false if there is none */
+    /* gives a document that is new or was deleted its content, and returns false if there is none */
     private final @Nullable BooleanSupplier firstContent;
 
     /* thrown if there is no operation to return */
@@ -54,7 +54,7 @@ public final class ReplicatedYDocument {
         private static final long serialVersionUID = 1L;
 
         Unwritten() {
-            super("the document was never written", null, false, false);
+            super("the document has no content yet", null, false, false);
         }
     }
 
@@ -129,7 +129,7 @@ public final class ReplicatedYDocument {
     }
 
     /**
-     * Returns a handle that lets a document which was never written get its content before an edit.
+     * Returns a handle that lets a document which is new or was deleted get its content before an edit.
      *
      * @param source stores the content, and returns false if there is none. It runs on the thread of the edit, without a lock
      */
@@ -254,7 +254,7 @@ public final class ReplicatedYDocument {
         for (int request = 0; source != null && request < REQUESTS_FOR_CONTENT; request++) {
             try {
                 return makeNow(document -> {
-                    if (operations.generation() == 0 && document.document().stateVector().length <= 1) {
+                    if (document.document().stateVector().length <= 1) {
                         throw new Unwritten();
                     }
                     return prepare.apply(document);

@@ -8,7 +8,7 @@ import org.crdt4j.yjs.YDocument;
 public interface EditorFirstContent {
 
     /**
-     * Writes the content of a document that was never written, see {@link org.crdt4j.yjs.endpoint.YEditors.Builder#firstContent}. It may block.
+     * Writes the content of a document that is new or was deleted, see {@link org.crdt4j.yjs.endpoint.YEditors.Builder#firstContent}. It may block.
      *
      * @param draft an empty document; leave it so to start without content
      */

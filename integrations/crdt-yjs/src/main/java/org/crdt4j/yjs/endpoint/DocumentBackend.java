@@ -30,6 +30,9 @@ interface DocumentBackend {
     /** Returns the close code for the browsers once this backend can store nothing more; 0 until then. */
     int closeCode();
 
+    /** Asks for first content. The room calls this once, when it has chosen its generation of the document and hears of its deletion. */
+    default void begin() {}
+
     /** Returns whether the memory that all open documents share allows this one to grow. */
     default boolean hasRoom() {
         return true;

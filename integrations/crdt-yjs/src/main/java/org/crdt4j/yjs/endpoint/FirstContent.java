@@ -3,6 +3,7 @@ package org.crdt4j.yjs.endpoint;
 
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -14,12 +15,13 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.spaces.Seats;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.yjs.DeletedDocumentException;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the application for the content of documents that were never written, and initialises their spaces with it. Thread-safe.
+ * Asks the application for the content of documents that are new or were deleted, and stores it once. Thread-safe.
  *
  * <p>The room of such a document opens at once, but synchronises no browser and takes no edit until that is done. So a hook that blocks or
  * fails keeps no thread of a socket, and closes no socket that other documents share.
@@ -69,16 +71,49 @@ final class FirstContent {
      * @return false if there is no content, or if the hook itself is editing the document
      */
     boolean fill(String name, Space space) {
+        long generation = ReplicatedYDocument.of(space, SpaceBackend.OBJECT).generation();
         Draft content = calls.contains(new Call(Thread.currentThread(), name)) ? null : askTheApplication(name);
         if (content != null) {
-            store(space, content);
+            store(space, generation, content);
         }
         return content != null;
     }
 
-    private void store(Space space, Draft content) {
-        marks.add(space.name(), content.mark);
-        space.initialize(tx -> ReplicatedYDocument.of(tx, SpaceBackend.OBJECT).apply(content.update));
+    /* The generation is that of the document when the application was asked. */
+    private void store(Space space, long generation, Draft content) {
+        int generationOfSpace = marks.add(space.name(), content.mark);
+        if (generation == 0) {
+            space.initialize(
+                    tx -> ReplicatedYDocument.of(tx, SpaceBackend.OBJECT).apply(content.update));
+            return;
+        }
+        try {
+            storeAfterDeletion(space, generationOfSpace, generation, content);
+        } catch (DeletedDocumentException again) {
+            // The next generation asks for its own content.
+        }
+    }
+
+    private void storeAfterDeletion(Space space, int generationOfSpace, long generation, Draft content) {
+        space.refresh(); // another process may have written the document a moment ago
+        ReplicatedYDocument document =
+                ReplicatedYDocument.of(space, SpaceBackend.OBJECT).untilDeleted();
+        if (document.generation() != generation || !document.read(FirstContent::isUnwritten)) {
+            return;
+        }
+        DraftClaim claim = marks.claimOf(space.name(), generation);
+        Optional<byte[]> winner = claim.offer(generationOfSpace, content.update);
+        if (winner.isEmpty()) {
+            space.refresh();
+            return;
+        }
+        byte[] update = winner.orElseThrow();
+        var unused = space.confirm(() -> document.apply(update))
+                .thenRunAsync(() -> claim.stored(generationOfSpace, update), threads)
+                .exceptionally(failure -> {
+                    YSession.LOGGER.log(Level.DEBUG, "the draft of '" + space.name() + "' stays in its mark", failure);
+                    return null;
+                });
     }
 
     /* Returns null if the hook has written nothing. */
@@ -110,6 +145,7 @@ final class FirstContent {
         private final Space space;
         private final Seats.Seat seat;
         private final ReplicatedYDocument document;
+        private final long generation;
         private final AtomicBoolean isRunning = new AtomicBoolean();
         private final AtomicLong openings = new AtomicLong(1);
         private volatile boolean isWritten;
@@ -124,6 +160,7 @@ final class FirstContent {
             this.space = space;
             this.seat = seat;
             this.document = ReplicatedYDocument.of(seat.replica(), SpaceBackend.OBJECT);
+            this.generation = document.generation();
         }
 
         /** Returns whether the document has its content, or gets none until it is opened again. */
@@ -140,7 +177,7 @@ final class FirstContent {
         }
 
         private boolean noticeContent() {
-            if (!isWritten && (document.generation() > 0 || !document.read(FirstContent::isUnwritten))) {
+            if (!isWritten && (document.generation() != generation || !document.read(FirstContent::isUnwritten))) {
                 isWritten = true;
             }
             return isWritten;
@@ -163,7 +200,7 @@ final class FirstContent {
                 Draft content = askTheApplication(name);
                 if (!seat.isOver()) { // a late answer must not bring back a document that was deleted meanwhile
                     if (content != null) {
-                        store(space, content);
+                        store(space, generation, content);
                         isWritten = true;
                     }
                     answered = asked;

@@ -59,6 +59,7 @@ final class Room {
         this.changes =
                 backend.named().onChange(change -> changed(change.change())); // first, so that no deletion is missed
         this.document = rooms.configured(backend.named()).untilDeleted();
+        backend.begin();
         this.growth = new Growth(document, rooms.limits, backend::hasRoom);
         this.others = backend.onPresence(this::takeFromOthers);
     }

@@ -23,15 +23,18 @@ final class SpaceBackend implements DocumentBackend {
     private final ReplicatedYDocument named;
     private final SignalledPresence presence;
     private final Supplier<Subscription> signals;
-    private final FirstContent.@Nullable Request firstContent;
+    private final @Nullable Supplier<FirstContent.Request> askForContent;
+
+    /* This is set within the constructor of the room. */
+    private FirstContent.@Nullable Request firstContent;
 
     /** @param signals begins to pass the signals of other processes to the presence */
     SpaceBackend(
             Seats.Seat seat,
-            FirstContent.@Nullable Request firstContent,
+            @Nullable Supplier<FirstContent.Request> askForContent,
             SignalledPresence presence,
             Supplier<Subscription> signals) {
-        this.firstContent = firstContent;
+        this.askForContent = askForContent;
         this.seat = seat;
         this.named = ReplicatedYDocument.of(seat.replica(), OBJECT);
         this.presence = presence;
@@ -41,6 +44,13 @@ final class SpaceBackend implements DocumentBackend {
     @Override
     public ReplicatedYDocument named() {
         return named;
+    }
+
+    @Override
+    public void begin() {
+        if (askForContent != null) {
+            firstContent = askForContent.get();
+        }
     }
 
     @Override

@@ -38,7 +38,7 @@ final class SpaceSource implements DocumentSource {
      * @param update empty if the document has no content
      * @param hasUpdates whether the document has got an update other than its first content
      * @param followsDeletion whether a document of this name or its space was ever deleted
-     * @param mark the name of the mark for the content, if its only edits may be updates that wait
+     * @param mark the name of the mark for the content, if its only operations may be updates that wait, or first content after a deletion
      */
     private record Stored(
             Optional<byte[]> update,
@@ -128,7 +128,7 @@ final class SpaceSource implements DocumentSource {
                         update,
                         update.isPresent() && document.isEdited(),
                         seat.generation() > 0 || document.generation() > 0,
-                        content.isWaiting() ? FirstContentMarks.nameOf(content) : null);
+                        content.isWaiting() || document.generation() > 0 ? FirstContentMarks.nameOf(content) : null);
             });
             seat.awaitConfirmation();
             return stored;
@@ -149,8 +149,9 @@ final class SpaceSource implements DocumentSource {
     private DocumentBackend open(String name, LongSupplier nanoTime) {
         String space = prefix + name;
         Seats.Seat seat = seats.take(space);
-        FirstContent.Request request =
-                firstContent == null ? null : firstContent.request(name, spaces.space(space), seat);
+        FirstContent first = firstContent;
+        Supplier<FirstContent.Request> request =
+                first == null ? null : () -> first.request(name, spaces.space(space), seat);
         SignalledPresence presence = new SignalledPresence(data -> seats.signal(space, data), nanoTime);
         return new SpaceBackend(seat, request, presence, () -> {
             listening.put(space, presence);

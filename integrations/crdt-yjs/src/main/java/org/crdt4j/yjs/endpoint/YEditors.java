@@ -102,8 +102,8 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     }
 
     /**
-     * Returns a handle of a document, whether or not a browser has it open. Before the first edit through it, a document that was never
-     * written gets its {@linkplain Builder#firstContent first content}; what that hook throws fails the edit.
+     * Returns a handle of a document, whether or not a browser has it open. Before the first edit through it, a document that is new
+     * or was deleted gets its {@linkplain Builder#firstContent first content}; what that hook throws fails the edit.
      *
      * @param name the name that pages give to their provider
      * @throws IllegalArgumentException if it is empty, not printable, or has more than 300 characters with the prefix
@@ -348,7 +348,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
          * Sets where a new document gets its content. The content is stored once, also if several processes open the document together. Each
          * of them may call the hook, so give it no other effects. Needs spaces.
          *
-         * @param hook gets the name and an empty draft when an editor opens a document that was never written, or Java code edits it
+         * @param hook gets the name and an empty draft when an editor opens a document that is new or was deleted, or Java code edits it
          *     through {@link YEditors#document}. If it writes nothing, the document starts empty. If it throws for an editor, it is called
          *     again after a pause. Only the editors of that document wait for it
          */

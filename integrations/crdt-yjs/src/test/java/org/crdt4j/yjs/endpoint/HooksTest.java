@@ -144,6 +144,71 @@ final class HooksTest {
     }
 
     @Test
+    void deletedDocument_getsFirstContentAgain_forJavaAndForEditors() {
+        YEditors editors =
+                start(builder -> builder.firstContent((name, draft) -> write(draft, "Row " + calls.incrementAndGet())));
+        new Page(editors, "notes", "ann").saved().leave();
+
+        editors.document("notes").delete();
+        assertEquals("", stored(editors, "notes"));
+        editors.document("notes").update(document -> write(document, "A "));
+        assertEquals("A Row 2", stored(editors, "notes"));
+
+        editors.document("notes").delete();
+        Page bob = new Page(editors, "notes", "bob").saved();
+        bob.type("!");
+        bob.saved();
+        assertEquals("Row 3!", stored(editors, "notes"));
+    }
+
+    @Test
+    void firstContentAfterADeletion_isStoredOnce_andLeavesNoTextInItsMark() {
+        CompletableFuture<Void> bothAsked = new CompletableFuture<>();
+        UnaryOperator<YEditors.Builder> hooks = builder -> builder.firstContent((document, draft) -> {
+            int number = calls.incrementAndGet();
+            if (number == 2) {
+                bothAsked.complete(null);
+            }
+            bothAsked.join();
+            write(draft, "Template " + number);
+        });
+        Running process = processes.start();
+        YEditors plain = start(process, builder -> builder);
+        process.space("doc/notes")
+                .confirm(() -> {
+                    plain.document("notes").update(document -> write(document, "Old"));
+                    plain.document("notes").delete();
+                })
+                .join();
+
+        Page ann = new Page(start(hooks), "notes", "ann");
+        Page bob = new Page(start(hooks), "notes", "bob");
+
+        String first = ann.saved().text();
+        assertTrue(first.matches("Template [12]"), first);
+        assertEquals(first, bob.saved().text());
+        assertEquals(first, new Page(start(hooks), "notes", "carol").saved().text());
+        Line.until(() -> processes.store.marks("doc/notes", "first-content/", "", 9).stream()
+                .allMatch(mark -> mark.value().length <= Long.BYTES));
+    }
+
+    @Test
+    void draftThatAKilledProcessHasClaimed_isStoredByTheNext() {
+        YEditors editors = start(builder -> builder.firstContent((name, draft) -> write(draft, "Template")));
+        editors.document("notes").update(document -> write(document, "Old "));
+        editors.document("notes").delete();
+        YDocument claimed = new YDocument();
+        write(claimed, "Claimed");
+        assertTrue(new DraftClaim(processes.store, "doc/notes", 1)
+                .offer(0, claimed.encode())
+                .isPresent());
+
+        editors.document("notes").update(document -> write(document, "A "));
+
+        assertEquals("A Claimed", stored(editors, "notes"));
+    }
+
+    @Test
     void firstContentThatWritesNothing_storesNothing() {
         Running process = processes.start();
         YEditors editors =
