@@ -16,9 +16,14 @@ record Metrics(Spaces spaces, YEditors editors, Health health, List<Webhook> web
 
     String text() {
         StringBuilder out = new StringBuilder();
-        boolean isUp = health.wasUp();
+        Health.State state = health.state();
         Set<String> documents = editors.openDocuments();
-        add(out, "editors_healthy", "1 while the database answers and edits can be stored", isUp ? 1 : 0);
+        add(out, "editors_healthy", "1 while the database answers and edits can be stored", state.isUp() ? 1 : 0);
+        add(
+                out,
+                "editors_health_age_seconds",
+                "Time since the database has answered",
+                state.age().toSeconds());
         add(out, "editors_documents", "Documents that are open", documents.size());
         add(
                 out,

@@ -52,9 +52,15 @@ final class Routes implements HttpRoutes {
     @Override
     public Optional<Reply> answer(String method, Handshake request) {
         if (request.path().isEmpty() || request.path().equals("health")) {
-            return Optional.of(health.isUp() ? text(200, "The server for editors is up.") : unavailable());
+            return Optional.of(health());
         }
         return Optional.ofNullable(guarded.get(request.path())).map(methods -> answer(methods, method, request));
+    }
+
+    private Reply health() {
+        Health.State state = health.state();
+        Reply reply = state.isUp() ? text(200, "The server for editors is up.") : unavailable();
+        return with("Age", String.valueOf(state.age().toSeconds()), reply);
     }
 
     private Reply answer(Map<String, Function<Handshake, Reply>> methods, String method, Handshake request) {

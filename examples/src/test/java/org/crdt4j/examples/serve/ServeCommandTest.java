@@ -245,8 +245,12 @@ final class ServeCommandTest {
         try (Page ann = new Page(port, "/notes")) {
             database.crash();
             ann.edit(document -> document.text("title").insert(0, "not stored"));
-            assertEquals(503, status("GET", "/health"));
-            assertEquals(503, status("GET", "/"));
+            while (status("GET", "/health") != 503) { // the next request in the background fails
+                assertTrue(server.isAlive());
+            }
+            HttpResponse<byte[]> down = call("GET", "/", SECRET);
+            assertEquals(503, down.statusCode());
+            assertTrue(down.headers().firstValueAsLong("Age").orElseThrow() >= 0);
 
             server.destroy();
             assertTrue(server.waitFor(25, TimeUnit.SECONDS), "the server has waited for its database");
