@@ -11,14 +11,15 @@ final class Feed {
 
     /*
      * A space that is dirty has no number yet, and will get one after all others. The epoch is the time of the last restore in microseconds,
-     * at which all spaces entered the feed again. The time of a deletion is not stored.
+     * at which all spaces entered the feed again. A space that an earlier release has deleted still has the time of its last
+     * change, which may be long ago, so that time does not count.
      */
     private static final String BACKLOG = """
-            select count(*), {now} - min(case when pos > 0 then millis end), {now} - (select epoch / 1000 from crdt_store)
+            select count(*), {now} - min(case when pos > 0 or (tag >> 40) = 0 then millis end), {now} - (select epoch / 1000 from crdt_store)
             from (
-                select space, pos, millis from crdt_space
+                select space, pos, tag, millis from crdt_space
                 where feed <> 0 and feed > ? - (select epoch from crdt_store) and feed <= ? - (select epoch from crdt_store)
-                union select space, pos, millis from crdt_space where dirty and ?
+                union select space, pos, tag, millis from crdt_space where dirty and ?
             ) waiting where substr(space, 1, length(?)) = ?
             """;
 
@@ -27,6 +28,11 @@ final class Feed {
             + " and space in (?" + ", ?".repeat(FollowerQueue.PAGE - 1) + ")";
 
     private Feed() {}
+
+    /** Returns a tag with 40 random bits. The zeros above them tell {@link #backlog} that the time of the deletion is stored. */
+    static long tagOfDeletion() {
+        return JdbcLease.RANDOM.nextLong(1, 1L << 40);
+    }
 
     /** Counts among one to {@link FollowerQueue#PAGE} spaces. The last name fills a shorter list, so that there is only one statement. */
     static long countInBacklog(Session session, List<String> spaces, long after) throws SQLException {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.crdt4j.spaces.store.StoreException;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +26,15 @@ final class FollowerDatabase implements FollowerQueue.Steps {
 
     private final String name;
     private final SpaceFollower.Transactions transactions;
+    private final Consumer<String> awaitWriters;
+    private final Duration timeout;
     private final String begin;
     private final Database kind;
     private final TableNames names;
     private final boolean storesAllText;
+
+    /** The path of the database; empty unless it is a file of SQLite. */
+    private final String file;
 
     /** While the pool has no connection to a primary, each transaction tries only one, so as not to empty the pool again and again. */
     private volatile boolean lacksPrimary;
@@ -36,28 +42,23 @@ final class FollowerDatabase implements FollowerQueue.Steps {
     /**
      * Finds the tables of followers, and creates them if they are missing.
      *
-     * @param schemaOfStore the schema that the application has named for the spaces, if any
+     * @param awaitWriters gets the path of a file of SQLite, and waits for the writes that the store of the spaces has begun in it
      */
     FollowerDatabase(
             String name,
             @Nullable String schema,
-            @Nullable String schemaOfStore,
+            Consumer<String> awaitWriters,
             Duration timeout,
             SpaceFollower.Transactions transactions) {
         this.name = name;
+        this.awaitWriters = awaitWriters;
+        this.timeout = timeout;
         this.transactions = transactions;
         begin = BEGIN.replace("{millis}", String.valueOf(timeout.toMillis()));
         kind = inTransaction(false, session -> Database.of(session.connection()));
         boolean isPostgres = kind == Database.POSTGRESQL;
-        if (isPostgres && schema == null && schemaOfStore != null) {
-            throw new IllegalStateException("the store of the follower '" + name + "' is in the schema '"
-                    + schemaOfStore
-                    + "', but the follower names no schema. It could share its progress with the follower of another"
-                    + " store, and both would miss changes. Call inSchema(\"" + schemaOfStore + "\") on the builder of"
-                    + " the follower, or name another schema that only the followers of this store use."
-                    + " In Spring Boot, set crdt4j.spaces.schema");
-        }
-        names = inTransaction(isPostgres, session -> FollowerTables.findOrCreate(session, kind, schema));
+        file = isPostgres ? "" : inTransaction(false, SqliteTurns::fileOf);
+        names = inTurn(session -> FollowerTables.findOrCreate(session, kind, schema));
         storesAllText = !isPostgres
                 || Postgres.storesAllText(
                         inTransaction(true, session -> session.text("select current_setting('server_encoding')")));
@@ -76,13 +77,30 @@ final class FollowerDatabase implements FollowerQueue.Steps {
         }
     }
 
-    FollowerTables tables() {
-        return new FollowerTables(name, kind, storesAllText);
+    /** Returns the rows with a {@linkplain ProgressKey key}. */
+    FollowerTables tables(String key) {
+        return new FollowerTables(key, kind, storesAllText);
     }
 
     @Override
     public <R> R write(Session.Work<R> work) {
+        return inTurn(work.in(names));
+    }
+
+    @Override
+    public <R> R read(Session.Work<R> work) {
         return inTransaction(kind == Database.POSTGRESQL, work.in(names));
+    }
+
+    /* A writer of SQLite sleeps between its attempts. So the store would rarely find the file free while a follower has a backlog. */
+    private <R> R inTurn(Session.Work<R> work) {
+        if (file.isEmpty()) {
+            return inTransaction(kind == Database.POSTGRESQL, work);
+        }
+        return SqliteTurns.inTurn(file, timeout, () -> {
+            awaitWriters.accept(file);
+            return inTransaction(false, work);
+        });
     }
 
     private <R> R inTransaction(boolean isPostgres, Session.Work<R> work) {

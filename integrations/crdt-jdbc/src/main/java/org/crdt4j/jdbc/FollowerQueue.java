@@ -39,9 +39,7 @@ final class FollowerQueue {
         <R> R write(Session.Work<R> work);
 
         /** Runs work that has only queries. */
-        default <R> R read(Session.Work<R> work) {
-            return write(work);
-        }
+        <R> R read(Session.Work<R> work);
     }
 
     /** Writes the row of a space that waits since a time of the database. */

@@ -58,8 +58,12 @@ final class FollowerTables {
     /** Adds the row of the follower if it is missing, and returns the prefix that is stored for it. */
     String register(Session session, String prefix) throws SQLException {
         session.update("insert into crdt_follower values (?, ?, 0) on conflict (name) do nothing", name, prefix);
-        return session.query("select prefix from crdt_follower where name = ?", row -> row.getString(1), name)
-                .get(0);
+        return findPrefix(session).orElseThrow();
+    }
+
+    Optional<String> findPrefix(Session session) throws SQLException {
+        return session.query("select prefix from crdt_follower where name = ?", row -> row.getString(1), name).stream()
+                .findFirst();
     }
 
     /** Takes the lock of the follower until the transaction ends. Returns false if another process has it. */
@@ -72,9 +76,13 @@ final class FollowerTables {
     }
 
     long position(Session session) throws SQLException {
-        return session.query("select feed from crdt_follower where name = ?", row -> row.getLong(1), name).stream()
-                .findFirst()
+        return findPosition(session)
                 .orElseThrow(() -> new SQLException("its row of the table crdt_follower was deleted"));
+    }
+
+    Optional<Long> findPosition(Session session) throws SQLException {
+        return session.query("select feed from crdt_follower where name = ?", row -> row.getLong(1), name).stream()
+                .findFirst();
     }
 
     /** Moves the position. Returns false if another process has moved it. */

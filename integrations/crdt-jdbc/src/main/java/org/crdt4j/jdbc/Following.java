@@ -6,8 +6,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -47,6 +49,7 @@ final class Following {
     private final SpaceFollower.Handler handler;
     private final FollowerTables tables;
     private final FollowerQueue queue;
+    private final Set<Thread> inHandler = ConcurrentHashMap.newKeySet();
 
     /** Registers the follower in the database. */
     Following(
@@ -61,7 +64,7 @@ final class Following {
         this.spaces = spaces;
         this.database = database;
         this.handler = handler;
-        tables = database.tables();
+        tables = database.tables(ProgressKey.of(name, spaces.store(), database));
         queue = new FollowerQueue(name, prefix, tables, database, spaces::store);
     }
 
@@ -85,6 +88,10 @@ final class Following {
 
     /** Tries once each space that has changed so far, also one whose next attempt is not due. */
     void catchUp() {
+        if (inHandler.contains(Thread.currentThread())) {
+            throw new IllegalStateException("the handler of the follower '" + name
+                    + "' cannot call catchUp, which would wait for that handler");
+        }
         complete(() -> queue.collect(tables::changed));
         List<Waiting> page = database.read(session -> tables.waitingAfter(session, "", FollowerQueue.PAGE));
         while (!page.isEmpty()) {
@@ -241,10 +248,13 @@ final class Following {
 
         private void call(Space space, Connection connection) {
             checkWhole(space);
+            inHandler.add(Thread.currentThread());
             try {
                 handler.handle(space, connection);
             } catch (Exception failure) {
                 throw new CompletionException(failure);
+            } finally {
+                inHandler.remove(Thread.currentThread());
             }
         }
 

@@ -106,10 +106,11 @@ public final class JdbcStore implements Store {
         return this;
     }
 
-    /** Returns the schema that the application has named, if any. */
-    @Nullable
-    String namedSchema() {
-        return schema;
+    /** Waits for the writes that have begun, if this store is in some file of SQLite. */
+    void awaitWriters(String file) {
+        if (dialect.get() instanceof Sqlite sqlite) {
+            sqlite.awaitWriters(file);
+        }
     }
 
     /**
@@ -222,8 +223,9 @@ public final class JdbcStore implements Store {
     @Override
     public Head delete(String space) {
         Store.checkSpace(space);
-        long tag = JdbcLease.RANDOM.nextLong();
-        Head head = call("delete a space", ready -> ready.transaction(session -> Logs.delete(session, space, tag)));
+        long tag = Feed.tagOfDeletion();
+        Head head = call(
+                "delete a space", ready -> ready.transaction(session -> Logs.delete(session, ready.now(), space, tag)));
         deleted(space, tag);
         return head;
     }
@@ -234,16 +236,16 @@ public final class JdbcStore implements Store {
         Store.checkSpace(space);
         Store.checkSpace(otherSpace);
         writes.keySet().forEach(Store::checkName);
-        long tag = JdbcLease.RANDOM.nextLong();
-        Session.Work<Boolean> deletion = session -> {
+        long tag = Feed.tagOfDeletion();
+        Call<Boolean> deletion = ready -> ready.transaction(session -> {
             if (!Logs.lock(session, space).equals(expected)) {
                 return false;
             }
             Logs.writeMarks(session, otherSpace, writes);
-            Head unused = Logs.delete(session, space, tag);
+            Head unused = Logs.delete(session, ready.now(), space, tag);
             return true;
-        };
-        boolean isDeleted = call("delete a space", ready -> ready.transaction(deletion));
+        });
+        boolean isDeleted = call("delete a space", deletion);
         if (isDeleted) {
             deleted(space, tag);
         }

@@ -133,10 +133,12 @@ final class Logs {
     }
 
     /** The first statement locks the space, so the others see all of it. */
-    static Head delete(Session session, String space, long tag) throws SQLException {
+    static Head delete(Session session, String now, String space, long tag) throws SQLException {
         List<Head> heads = session.query(
-                "insert into crdt_space (space, generation, tag, dirty) values (?, 1, ?, true) on conflict (space) do update"
-                        + " set generation = crdt_space.generation + 1, pos = 0, tag = excluded.tag, snapshot_pos = 0, dirty = true"
+                "insert into crdt_space (space, generation, tag, millis, dirty) values (?, 1, ?, " + now
+                        + ", true) on conflict (space) do update"
+                        + " set generation = crdt_space.generation + 1, pos = 0, tag = excluded.tag, snapshot_pos = 0, dirty = true,"
+                        + " millis = case when crdt_space.millis > excluded.millis then crdt_space.millis else excluded.millis end"
                         + " returning generation, pos, tag",
                 Logs::head,
                 space,

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.crdt4j.annotation.InternalApi;
@@ -89,7 +90,7 @@ public final class SpaceFollower implements AutoCloseable {
     /**
      * Returns a builder.
      *
-     * @param name identifies the follower and its progress in the database
+     * @param name identifies the follower and its progress in the database. Followers of different stores may have the same name
      * @param database the PostgreSQL or SQLite database that has the application's tables. It need not be that of the spaces
      */
     public static Builder builder(String name, Spaces spaces, DataSource database) {
@@ -133,6 +134,7 @@ public final class SpaceFollower implements AutoCloseable {
      * Call it in a test, or after you have removed the cause of a failure.
      *
      * @throws org.crdt4j.spaces.store.StoreException if a database does not answer
+     * @throws IllegalStateException if the handler calls it, which would wait for itself
      */
     public Lag catchUp() {
         following.catchUp();
@@ -208,8 +210,7 @@ public final class SpaceFollower implements AutoCloseable {
 
         /**
          * Names the schema of PostgreSQL that has the tables of followers, or in which they are created. By default the follower finds them
-         * in the search path when it starts. If the store has a {@linkplain JdbcStore#inSchema named schema}, a follower on PostgreSQL needs
-         * one too. The statements of the handler are not affected.
+         * in the search path when it starts. The statements of the handler are not affected.
          *
          * @param value the exact name of a schema that exists, without quotes
          */
@@ -244,16 +245,16 @@ public final class SpaceFollower implements AutoCloseable {
         /**
          * Creates the tables of followers if they are missing, and starts the follower on a thread of its own.
          *
-         * @throws org.crdt4j.spaces.store.StoreException if the database does not answer
+         * @throws org.crdt4j.spaces.store.StoreException if the database or the store of the spaces does not answer
          * @throws IllegalStateException if the name was used with another prefix, if the database is neither PostgreSQL nor SQLite, or if
-         *     only a later schema of the search path has tables that a follower has created, or the store has a named schema and
-         *     a follower on PostgreSQL has none; choose with {@link #inSchema} then
+         *     only a later schema of the search path has tables that a follower has created; choose with {@link #inSchema} then
          */
         public SpaceFollower start(Handler handler) {
             Objects.requireNonNull(handler, "handler");
-            String ofStore = spaces.store() instanceof JdbcStore store ? store.namedSchema() : null;
+            Consumer<String> awaitWriters =
+                    spaces.store() instanceof JdbcStore store ? store::awaitWriters : file -> {};
             FollowerDatabase database =
-                    new FollowerDatabase(name, schema, ofStore, timeout, transactions.apply(timeout));
+                    new FollowerDatabase(name, schema, awaitWriters, timeout, transactions.apply(timeout));
             SpaceFollower follower =
                     new SpaceFollower(this, new Following(name, prefix, timeout, spaces, database, handler));
             follower.thread.start();

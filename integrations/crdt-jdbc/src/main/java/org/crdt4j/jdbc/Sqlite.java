@@ -39,7 +39,7 @@ final class Sqlite implements Dialect {
     Sqlite(Connections connections, Session session) throws SQLException {
         this.connections = connections;
         freePages = connections instanceof FileConnections ? new FreePages(connections) : null;
-        String name = session.text("select file from pragma_database_list where name = 'main'");
+        String name = SqliteTurns.fileOf(session);
         file = name.isEmpty() ? null : Path.of(name);
         locks = file == null ? null : new LeaseLocks(Path.of(name + "-leases"));
     }
@@ -61,6 +61,14 @@ final class Sqlite implements Dialect {
             withFreePages(FreePages::catchUp);
             return connections.use(true, session -> session.transaction("begin immediate", work));
         } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Waits for the transactions that have been asked for so far, if this database is in some file. */
+    void awaitWriters(String path) {
+        if (Path.of(path).equals(file)) {
+            writing.lock(); // the lock is fair
             writing.unlock();
         }
     }

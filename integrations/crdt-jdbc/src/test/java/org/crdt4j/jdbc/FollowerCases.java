@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.crdt4j.error.CorruptDataException;
@@ -236,6 +237,81 @@ abstract class FollowerCases {
         add("user/carol", "tea");
 
         assertEquals(3, follower.lag().waiting());
+    }
+
+    @Test
+    void followersOfTwoStores_keepTheirOwnProgress_underOneName() {
+        List<Spaces> tenants = List.of(spaces, inMemory(), inMemory());
+        for (int round = 0; round < 3; round++) {
+            for (Spaces tenant : tenants) {
+                spaces = tenant;
+                String name = "user/" + tenants.indexOf(tenant) + "/" + round;
+                add(name, "milk");
+
+                assertEquals(List.of(name), handledAfterAStart());
+            }
+        }
+    }
+
+    @Test
+    void progressOfAnEarlierRelease_staysWithTheStoreThatItFits() throws SQLException {
+        Spaces owner = spaces;
+        add("user/ann", "milk");
+        assertEquals(List.of("user/ann"), handledAfterAStart());
+        execute("delete from crdt_follower where name <> 'carts'"); // release 0.4.0 has only that row
+        add("user/bob", "milk");
+
+        spaces = inMemory();
+        add("user/carol", "milk");
+        assertEquals(List.of("user/carol"), handledAfterAStart());
+        spaces = owner;
+        assertEquals(List.of("user/bob"), handledAfterAStart());
+    }
+
+    private Spaces inMemory() {
+        return fixtures.closing(Spaces.builder("shop").store(new MemoryStore()).open());
+    }
+
+    private List<String> handledAfterAStart() {
+        List<String> handled = new CopyOnWriteArrayList<>();
+        assertEquals(
+                NO_LAG, start((space, connection) -> handled.add(space.name())).catchUp());
+        return handled;
+    }
+
+    @Test
+    void handlerThatCallsCatchUp_failsOnlyItsSpace() {
+        AtomicReference<SpaceFollower> follower = new AtomicReference<>();
+        follower.set(start((space, connection) -> {
+            if (space.name().equals("user/ann")) {
+                follower.get().catchUp();
+            }
+            copy(space, connection);
+        }));
+        add("user/ann", "milk");
+        add("user/bob", "milk");
+
+        assertEquals(1, follower.get().catchUp().failing());
+        assertEquals(List.of("user/bob=1"), view());
+        assertTrue(rows("select failure from crdt_follower_space").get(0).contains("cannot call catchUp"));
+    }
+
+    @Test
+    void lag_timesADeletionFromWhenItWasMade_unlessAnEarlierReleaseHasMadeIt() throws SQLException {
+        SpaceFollower follower = start(FollowerCases::copy);
+        add("user/ann", "milk");
+        follower.catchUp();
+        execute("update crdt_store set epoch = epoch - 86400000000"); // the tables are a day old
+        execute("update crdt_follower set feed = feed - 86400000000");
+        execute("update crdt_space set millis = millis - 36000000");
+
+        spaces.space("user/ann").delete();
+        execute("update crdt_space set millis = millis - 7200000");
+
+        assertEquals(1, follower.lag().waiting());
+        assertEquals(2, follower.lag().delay().toHours());
+        execute("update crdt_space set tag = -tag"); // the tags of release 0.4.0 have 64 random bits
+        assertEquals(new Lag(1, 0, Duration.ZERO), follower.lag());
     }
 
     @Test

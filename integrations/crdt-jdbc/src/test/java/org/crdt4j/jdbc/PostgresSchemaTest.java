@@ -92,16 +92,13 @@ final class PostgresSchemaTest {
     }
 
     @Test
-    void followersOfTenants_haveToNameTheirSchemas_andThenKeepTheirOwnProgress() {
+    void followersOfTenants_keepTheirOwnProgress_inOneSchemaOrInTheirOwn() {
         Spaces first = open(JdbcStore.of(source(url)).inSchema(schema).createSchema());
         Spaces second = open(JdbcStore.of(source(url)).inSchema(other).createSchema());
         add(first, "ann", "milk");
         add(second, "bob", "tea");
 
-        String refusal = assertThrows(IllegalStateException.class, () -> follow(second, url, builder -> builder))
-                .getMessage();
-
-        assertTrue(refusal.contains("inSchema(\"" + other + "\")"), refusal);
+        assertEquals(List.of("bob"), follow(second, url, builder -> builder));
         assertEquals(List.of("ann"), follow(first, url, builder -> builder.inSchema(schema)));
         assertEquals(List.of("bob"), follow(second, url, builder -> builder.inSchema(other)));
     }
