@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
@@ -185,6 +186,23 @@ public final class ReplicaLog {
             replica.expiry.resume(DotCover.NONE, lastCommitMillis);
             return true;
         });
+    }
+
+    /**
+     * Records the age of the changes whose writer has ended before it could, so that their time to live does not begin again.
+     *
+     * @param madeBy returns a time by which all changes were made, if it knows one. It is called without the lock, and only if it is needed
+     */
+    @InternalApi
+    public void recordAges(Supplier<OptionalLong> madeBy) {
+        if (lock.reading(replica.expiry::hasUnrecordedAges)) {
+            madeBy.get()
+                    .ifPresent(millis -> lock.changing(() -> {
+                        replica.expiry.recordAges(millis);
+                        replica.objects.finishUpdate();
+                        return true;
+                    }));
+        }
     }
 
     /**

@@ -86,6 +86,48 @@ final class DeadlinesTest extends DeadlineScenarios {
         assertEquals(marks, server.line().calls("mark"));
     }
 
+    /** Lets a process store a change and then stop, so that it never records the age of that change. */
+    private void killAfterAChange(Running process) {
+        Line.Held commit = process.line().holdAfter("append");
+        process.space("ann").set("cart").add("tea");
+        commit.awaitArrival();
+    }
+
+    @Test
+    void cartOfAKilledProcess_countsFromItsChange_alsoIfItIsLoadedLater() {
+        killAfterAChange(processes.start(this::withCarts));
+        pass(TIME_TO_LIVE.minus(DAY));
+        Running server = processes.start(this::withCarts);
+        assertEquals(1, server.space("ann").set("cart").size());
+
+        pass(DAY.multipliedBy(4));
+        round(server);
+
+        assertEquals(0, inStore("ann").set("cart").size());
+    }
+
+    @Test
+    void cartOfAKilledProcess_expiresAtTheFirstVisit() {
+        killAfterAChange(processes.start(this::withCarts));
+        pass(SURELY_OVER);
+
+        round(processes.start(this::withCarts));
+
+        assertEquals(0, inStore("ann").set("cart").size());
+    }
+
+    @Test
+    void cartOfAKilledProcess_neverCountsFromAnEarlierChange() {
+        abandonCarts("ann");
+        pass(TIME_TO_LIVE.minus(DAY));
+        killAfterAChange(processes.start(withoutDeadlines(), this::withCarts));
+        pass(TIME_TO_LIVE.minus(DAY));
+
+        round(processes.start(this::withCarts));
+
+        assertEquals(2, inStore("ann").set("cart").size());
+    }
+
     @Test
     void cartThatIsUsedOften_hasFewMarks_andStays() {
         for (int session = 0; session < 200; session++) {

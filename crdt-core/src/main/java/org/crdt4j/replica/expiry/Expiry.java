@@ -20,6 +20,7 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaCounters;
 import org.crdt4j.replica.store.ReplicaSettings;
@@ -48,6 +49,7 @@ public final class Expiry implements Upkeep {
     private static final double SPREAD = 7;
 
     private final ReplicaSettings settings;
+    private final ObjectStore objects;
     private final LocalIdentity identity;
     private final ReplicaCounters counters;
     private final Received received;
@@ -92,6 +94,7 @@ public final class Expiry implements Upkeep {
             long notesKeptMillis,
             boolean isHosted) {
         this.settings = state.settings();
+        this.objects = state.objects();
         this.identity = state.identity();
         this.counters = state.counters();
         this.received = state.received();
@@ -154,6 +157,22 @@ public final class Expiry implements Upkeep {
         });
         if (ages != null) {
             ages.aged();
+        }
+    }
+
+    /** Returns whether an object with a time to live has a change whose age is not recorded. */
+    public boolean hasUnrecordedAges() {
+        return lifetimes.stream().anyMatch(lifetime -> lifetime.hasUnrecorded(now()));
+    }
+
+    /** Lets those objects count from a time by which all changes so far are known to have been made. */
+    public void recordAges(long madeByMillis) {
+        lifetimes.forEach(lifetime -> lifetime.recordMadeBy(now(), madeByMillis));
+        for (ObjectEntry<?, ?, ?> entry : objects.startingWith("").toList()) {
+            Lifetime lifetime = lifetimeOf(entry);
+            if (lifetime != null) {
+                lifetime.changed(entry, now(), false);
+            }
         }
     }
 

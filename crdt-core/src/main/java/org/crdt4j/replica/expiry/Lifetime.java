@@ -156,6 +156,20 @@ final class Lifetime {
         }
     }
 
+    /** Returns whether an object has a change whose age is not recorded. */
+    boolean hasUnrecorded(long now) {
+        schedule(now, changed.size());
+        return !unrecorded.isEmpty();
+    }
+
+    /** Records that all changes so far were made by some time. The caller has to pass the objects to {@link #changed} again. */
+    void recordMadeBy(long now, long millis) {
+        if (hasUnrecorded(now)) {
+            ages.record(unrecorded, Math.min(millis, time.millis()));
+            unrecorded = VersionVector.empty();
+        }
+    }
+
     /** Records the age of all changes so far. */
     void record(long now) {
         schedule(now, changed.size());

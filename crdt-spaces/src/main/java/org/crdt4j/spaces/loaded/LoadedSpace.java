@@ -188,6 +188,7 @@ public final class LoadedSpace extends Cached {
      * @param filling applies the read within the budget of the cache, and returns whether all of it was taken
      */
     void load(
+            Store store,
             HeldLease lease,
             LogRead read,
             Generation present,
@@ -220,6 +221,9 @@ public final class LoadedSpace extends Cached {
             }
         }
         ReplicaLog.of(replica).loaded(read.changes == 0 ? Long.MAX_VALUE : read.lastMillis);
+        if (deadline != null && before == null && hasAllChanges()) { // an earlier copy may add newer changes
+            deadline.afterLoad(store, read);
+        }
         expire();
         if (settings.isClient()) { // only now, since the events of loading are not those of the application
             unconfirmed.onMade(event -> made(CausalContext.ofInterval(event.origin(), event.first(), event.last())));

@@ -366,7 +366,7 @@ public final class LoadedSpaces {
                     : Generation.of(store, space, read.head);
             BooleanSupplier filling =
                     isDense(space) ? () -> loaded.fillInTurn(read) : () -> loaded.fillAsEstimated(read, admit);
-            loaded.load(held, read, generation, written != null || settings.isClient(), before, filling);
+            loaded.load(store, held, read, generation, written != null || settings.isClient(), before, filling);
             wiring.loaded(loaded);
             diagnostics.loads.increment();
         }

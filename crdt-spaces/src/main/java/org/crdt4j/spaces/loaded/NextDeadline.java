@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.log.DeadlineMarks;
+import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,10 @@ final class NextDeadline {
     private long stored = Long.MAX_VALUE;
     private long committing = Long.MAX_VALUE;
 
+    /* The same for the time by which the changes were made. */
+    private long storedLastChange = Long.MIN_VALUE;
+    private long committingLastChange = Long.MIN_VALUE;
+
     NextDeadline(DeadlineMarks marks, String space, Replica replica) {
         this.marks = marks;
         this.space = space;
@@ -48,14 +53,23 @@ final class NextDeadline {
         }
     }
 
+    /** Must be called after a load with all changes, before anything expires. Their writer may have been killed before it recorded their age. */
+    void afterLoad(Store store, LogRead read) {
+        if (marks.hasTimesToLive) {
+            ReplicaLog.of(replica).recordAges(() -> marks.lastChange(store, space, read));
+        }
+    }
+
     /** Adds a mark to those of a commit, unless the store is sure to have an earlier one. */
     void beginCommit(Map<String, byte[]> ofCommit) {
         Found next = found;
         committing = stored;
+        committingLastChange = storedLastChange;
         if (next == null) {
             return;
         }
         long now = next.millis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - next.nanos);
+        committingLastChange = marks.addLastChange(ofCommit, now, storedLastChange);
         if (next.dueMillis < stored || stored - now < DeadlineMarks.SOON_MILLIS) {
             committing = roundedDown(next);
             ofCommit.put(marks.name(committing), DeadlineMarks.value(next.millis, 0));
@@ -71,6 +85,7 @@ final class NextDeadline {
     /** Records that the commit has succeeded, and whether the replica has all entries before it. */
     void endCommit(boolean followsHead) {
         stored = committing;
+        storedLastChange = committingLastChange;
         if (!followsHead) {
             hidesCommits = true;
         }

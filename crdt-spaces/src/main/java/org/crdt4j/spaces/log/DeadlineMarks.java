@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -31,6 +32,8 @@ public final class DeadlineMarks {
 
     private static final int VALUE_BYTES = 3 * Long.BYTES;
     private static final int PAGE = 500;
+    private static final int STEPS_IN_A_TIME_TO_LIVE = 64;
+    private static final long SHORTEST_STEP_MILLIS = 250;
 
     /**
      * A mark with its meaning.
@@ -47,6 +50,8 @@ public final class DeadlineMarks {
 
     private final Clock clock;
     private final String prefix;
+    private final String nameOfLastChange;
+    private final long stepMillis;
 
     /** Creates the marks for the wall clock of the replicas and their times to live. */
     public DeadlineMarks(Clock clock, Map<String, Duration> timesToLive) {
@@ -59,6 +64,12 @@ public final class DeadlineMarks {
                 .getLeastSignificantBits();
         stamp = (int) Math.max(1, Store.Head.stamped(0, (int) hash));
         prefix = String.format(Locale.ROOT, "due/%06x/", stamp);
+        nameOfLastChange = String.format(Locale.ROOT, "changed/%06x", stamp);
+        long shortest = timesToLive.values().stream()
+                .mapToLong(Duration::toMillis)
+                .min()
+                .orElse(0);
+        stepMillis = Math.max(SHORTEST_STEP_MILLIS, shortest / STEPS_IN_A_TIME_TO_LIVE);
     }
 
     /** Returns the present time. The clock may be code of the application, so the writer must not call this. */
@@ -82,6 +93,35 @@ public final class DeadlineMarks {
     public void add(Store store, String space, int generation, long dueMillis) {
         String name = name(dueMillis);
         boolean unused = store.mark(space, generation, name, null, Collections.singletonMap(name, value(now(), 0)));
+    }
+
+    /**
+     * Adds a time that is later than a commit to its marks, unless an earlier commit has stored that time. The time is a whole step later
+     * than it has to be, because a slow commit of another process may overwrite it with that of the step before.
+     *
+     * @return the time that the store has after this commit
+     */
+    public long addLastChange(Map<String, byte[]> ofCommit, long nowMillis, long storedMillis) {
+        long millis = (Math.floorDiv(nowMillis, stepMillis) + 2) * stepMillis;
+        if (hasTimesToLive && millis > storedMillis) {
+            ofCommit.put(
+                    nameOfLastChange,
+                    ByteBuffer.allocate(Long.BYTES).putLong(millis).array());
+            return millis;
+        }
+        return storedMillis;
+    }
+
+    /**
+     * Returns a time by which all changes of a read were made, if the writer of the last one has stored it. The time of the store could not
+     * replace that, since objects would expire early if its clock is behind. But it covers a writer that had not seen any expiring data.
+     */
+    public OptionalLong lastChange(Store store, String space, LogRead read) {
+        byte[] value = read.changes > 0 && read.head.hasStamp(stamp) ? store.mark(space, nameOfLastChange) : null;
+        return value == null || value.length < Long.BYTES
+                ? OptionalLong.empty()
+                : OptionalLong.of(
+                        Math.max(read.lastMillis, ByteBuffer.wrap(value).getLong()));
     }
 
     /** Returns the spaces of the earliest marks that are due, once for each mark. */
