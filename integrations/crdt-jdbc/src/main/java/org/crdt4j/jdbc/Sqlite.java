@@ -66,6 +66,7 @@ final class Sqlite implements Dialect {
     }
 
     /** Waits for the transactions that have been asked for so far, if this database is in some file. */
+    @SuppressWarnings("LockNotBeforeTry") // nothing runs under the lock
     void awaitWriters(String path) {
         if (Path.of(path).equals(file)) {
             writing.lock(); // the lock is fair
