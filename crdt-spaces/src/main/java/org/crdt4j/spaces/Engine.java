@@ -2,29 +2,24 @@
 package org.crdt4j.spaces;
 
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.CloseListeners;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.client.Client;
 import org.crdt4j.spaces.client.Device;
-import org.crdt4j.spaces.client.FirstSignIn;
+import org.crdt4j.spaces.client.DeviceRole;
 import org.crdt4j.spaces.expiry.DueSpaces;
 import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.host.Role;
+import org.crdt4j.spaces.host.ServerRole;
 import org.crdt4j.spaces.host.Signals;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.lease.Leases;
@@ -33,11 +28,9 @@ import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.loaded.Upkeep;
 import org.crdt4j.spaces.loaded.Wiring;
-import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.rights.RightsFetcher;
 import org.crdt4j.spaces.rights.StrandedRights;
-import org.crdt4j.spaces.rights.Unclaimed;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.snapshot.Snapshots;
@@ -51,9 +44,6 @@ final class Engine {
 
     /** Where a client finds its server. */
     record Server(ClientNetwork network, Supplier<String> tokens) {}
-
-    /* Clients get a change as it was made while it is among these, and otherwise the object that it has changed. */
-    private static final int RECENT_EVENT_BYTES = 64 << 10;
 
     final Settings settings;
     final LoadedSpaces spaces;
@@ -78,7 +68,7 @@ final class Engine {
     private final Leases leases;
     private final Diagnostics diagnostics;
     private final Upkeep upkeep;
-    private final @Nullable Device device;
+    private final Role role;
 
     /* The handles through which listeners have subscribed, once for each listener. */
     private final Map<String, List<Space>> listening = new ConcurrentHashMap<>();
@@ -98,16 +88,6 @@ final class Engine {
         host = new SpaceHost(
                 settings, store, leases, spaces, threads, new Signals(store, threads.readers, diagnostics));
         archive = new Archive(host, settings.history());
-        snapshots = new Snapshots(
-                settings,
-                store,
-                spaces,
-                archive,
-                this::hasUnsent,
-                this::beforeSnapshot,
-                this::confirmed,
-                threads.snapshots,
-                diagnostics);
         upkeep = new Upkeep(settings, spaces, threads.timer, threads.readers, diagnostics);
         dueSpaces = spaces.deadlines == null
                 ? null
@@ -115,45 +95,30 @@ final class Engine {
         strandedRights = new StrandedRights(settings, store, diagnostics);
         rights = new RightsFetcher(settings, store, leases, spaces, strandedRights, threads.readers, diagnostics);
         if (server == null) {
-            device = null;
             client = null;
+            role = new ServerRole(settings, store, leases, spaces, strandedRights);
         } else {
-            device = new Device(store, server.network::currentTimeMillis);
+            Device device = new Device(store, server.network::currentTimeMillis);
             client = new Client(host, device, server.network, server.tokens, threads);
+            role = new DeviceRole(
+                    client, leases, diagnostics, this::requireSnapshot, LostChangesException::afterRestore);
         }
+        snapshots = new Snapshots(store, spaces, archive, role.snapshotSource(), threads.snapshots, diagnostics);
     }
 
-    private void beforeSnapshot(String space, LogRead whole) {
-        if (client != null) {
-            client.beforeSnapshot(space, whole);
-        }
-    }
-
-    private boolean hasUnsent(String space) {
-        return client != null && client.hasUnsent(space);
-    }
-
-    private VersionVector confirmed(String space, int generation) {
-        return Objects.requireNonNull(client).confirmed(space, generation);
+    private void requireSnapshot(String space) {
+        snapshots.require(space);
     }
 
     void start() {
         host.classes().admit();
-        if (client == null) { // now, so that every backup has it, also one from before the first endpoint
-            byte[] unused = Secrets.signingKey(store);
-            strandedRights.recordIdentities(leases.current());
-        }
-        if (device != null) {
-            new FirstSignIn(host, device).run(leases.identity());
-        }
+        role.prepareStore();
         threads.startWriter(spaces.writer);
         upkeep.start();
         if (dueSpaces != null) {
             upkeep.pollWith(dueSpaces::request);
         }
-        if (client != null) {
-            upkeep.pollWith(client.otherPrograms()::checkSoon);
-        }
+        role.schedule(upkeep);
         long poll = settings.poll().toNanos(); // a signal about new classes may get lost
         var unused = threads.timer.scheduleWithFixedDelay(host.classes()::doubt, poll, poll, TimeUnit.NANOSECONDS);
         connect();
@@ -162,93 +127,24 @@ final class Engine {
     /** Begins to listen to the store, and to the server of a client. */
     void connect() {
         hints = store.listen(new Hints());
-        if (client != null) {
-            diagnostics.onWriteFailure(client::storeFailed);
-            client.start();
-        }
+        role.connect();
     }
 
     private final class Wires implements Wiring {
 
-        /* A client keeps empty objects, since the server may not know of their removal yet. */
         @Override
-        public ReplicaBuilder replica(String space) {
-            if (device == null) {
-                ReplicaBuilder builder = settings.replica(space, servesClients ? RECENT_EVENT_BYTES : 0);
-                return settings.keepsEmptyObjects() ? builder.retention(ChronoUnit.FOREVER.getDuration()) : builder;
-            }
-            return settings.replica(space, RECENT_EVENT_BYTES)
-                    .time(device.time())
-                    .retention(ChronoUnit.FOREVER.getDuration())
-                    .id(device.newIdentity(space));
+        public LoadedSpace newSpace(String space, LoadedSpace.Context context) {
+            return role.newSpace(space, context);
         }
 
         @Override
-        public ReplicaId identity(String space, ReplicaId leased) {
-            return device == null ? leased : device.identity(space, leased.id());
-        }
-
-        @Override
-        public Map<String, byte[]> marks(String space, int generation) {
-            return client == null ? Map.of() : client.marks(space, generation);
-        }
-
-        @Override
-        public void loaded(LoadedSpace space) {
-            ReplicaLog.of(space.replica()).setRightsRule(new Unclaimed(settings.isClient()));
-            strandedRights.check(space);
-            if (client != null) {
-                client.otherPrograms().loaded(space.name(), space.head());
-            }
-        }
-
-        @Override
-        public void edited(String space) {
-            if (client != null) {
-                client.edited(space);
-            }
-        }
-
-        @Override
-        public void made(String space, Replica copy, CausalContext events) {
-            if (client != null) {
-                client.made(space, copy, events);
-            }
-        }
-
-        @Override
-        public void read(String space, VersionVector before, VersionVector after) {
-            if (client != null) {
-                client.otherPrograms().read(space, before, after);
-            }
-        }
-
-        @Override
-        public CompletableFuture<Boolean> deletedByAnother(
-                String space, int generation, Replica copy, VersionVector stored) {
-            return client == null
-                    ? CompletableFuture.completedFuture(false)
-                    : client.otherPrograms().deleted(space, generation, copy, stored);
-        }
-
-        @Override
-        public boolean wasRevoked(String space, int generation) {
-            return client != null && client.otherPrograms().wasRevoked(space, generation);
-        }
-
-        @Override
-        public void afterDeletion(String space, Runnable step) {
-            Objects.requireNonNull(client).inQueue(space, step);
+        public void dropped(LostChangesException loss) {
+            role.dropped(loss);
         }
 
         @Override
         public void snapshotIsDue(String space) {
             snapshots.request(space);
-        }
-
-        @Override
-        public void snapshotIsNeeded(String space) {
-            snapshots.require(space);
         }
 
         @Override
@@ -271,11 +167,6 @@ final class Engine {
         @Override
         public LostChangesException loss(String space, LostChangesException.Reason reason, ReplicaObjects copy) {
             return new LostChangesException(space, reason, copy);
-        }
-
-        @Override
-        public LostChangesException lossByRestore(String space, ReplicaObjects copy) {
-            return LostChangesException.afterRestore(space, copy);
         }
     }
 
@@ -335,7 +226,7 @@ final class Engine {
     }
 
     private void storeAndStop() {
-        CompletableFuture<Void> disconnected = disconnect();
+        CompletableFuture<Void> disconnected = role.disconnect();
         boolean wasInterrupted =
                 Thread.interrupted(); // as at the end of many services; the changes are stored all the same
         boolean isSettled = false;
@@ -344,6 +235,7 @@ final class Engine {
                 dueSpaces.finish();
             }
             spaces.await(disconnected);
+            role.beforeLastCommits();
             LostChangesException loss = spaces.storeAll();
             isSettled = true;
             threads.finishSnapshots(settings.patience());
@@ -362,17 +254,13 @@ final class Engine {
         }
     }
 
-    private CompletableFuture<Void> disconnect() {
-        return client == null ? CompletableFuture.completedFuture(null) : client.close();
-    }
-
     /** Stops at once, and leaves the lease to expire. */
     void abandon() {
         edits.close(Duration.ZERO);
         closeListeners.close();
         if (spaces.beginClosing()) {
             closed.complete(null);
-            var unused = disconnect();
+            var unused = role.disconnect();
             stop(false);
         }
     }

@@ -90,7 +90,12 @@ final class Backlog {
 
     /** Returns the messages of the log, which are read once. */
     List<byte[]> stored() {
-        stored = stored == null ? track.client.spaces.storedMessages(track.space) : stored;
+        if (stored == null) {
+            LoadedSpace latest = track.client.spaces.peek(track.space);
+            stored = latest == null
+                    ? List.of()
+                    : DeviceSpace.of(latest).readLog().changes();
+        }
         return stored;
     }
 

@@ -10,12 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.host.SpaceHost;
-import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.sync.DeviceSync;
@@ -67,7 +65,7 @@ public final class Client {
     }
 
     /** Reads the cursors, and begins to connect. */
-    public void start() {
+    void start() {
         shelf.read();
         tracks.load();
         shelf.announce();
@@ -130,12 +128,12 @@ public final class Client {
     }
 
     /** Takes events that the calling thread has made for the application, under the lock of a copy of their space. */
-    public void made(String space, Replica copy, CausalContext events) {
+    void made(String space, Replica copy, CausalContext events) {
         track(space).receipts.made(copy, events);
     }
 
     /** Returns the marks that go into each commit of a space. */
-    public Map<String, byte[]> marks(String space, int generation) {
+    Map<String, byte[]> marks(String space, int generation) {
         Track track = tracks.byName.get(space);
         Cursor cursor = track == null ? Cursor.NONE : track.cursor;
         return (cursor.generation() == generation ? cursor : Cursor.NONE).toMarks();
@@ -157,13 +155,8 @@ public final class Client {
         return new DeviceHandle(this);
     }
 
-    /** Returns the part that hears what the loaded spaces find in the store. */
-    public OtherPrograms otherPrograms() {
-        return otherPrograms;
-    }
-
     /** Takes the news that commits to the store of the device fail; null if they succeed again. */
-    public void storeFailed(@Nullable Throwable failure) {
+    void storeFailed(@Nullable Throwable failure) {
         post(() -> {
             storeFailure = failure == null
                     ? null
@@ -180,7 +173,7 @@ public final class Client {
     }
 
     /** Runs a step in the queue of a space, also if the client is closed by then. */
-    public void inQueue(String space, Runnable step) {
+    void inQueue(String space, Runnable step) {
         trackAsItIs(space).queue.post(step, step);
     }
 
@@ -284,7 +277,7 @@ public final class Client {
     }
 
     /** Disconnects, and returns a future that completes when the client no longer uses the spaces. Unsent changes wait for the next start. */
-    public CompletableFuture<Void> close() {
+    CompletableFuture<Void> close() {
         return CompletableFuture.completedFuture(true).thenComposeAsync(unused -> beginClosing(), queue);
     }
 
@@ -307,24 +300,5 @@ public final class Client {
         } catch (RuntimeException failure) { // the next start asks the server about more spaces
             LOGGER.log(Level.DEBUG, "the cursors cannot be saved", failure);
         }
-    }
-
-    /** Takes the log of a space before a snapshot replaces it. It uses the store on the calling thread. */
-    public void beforeSnapshot(String space, LogRead whole) {
-        UnsentNotes.write(this, space, whole);
-    }
-
-    /** Returns the events that a server has confirmed for some generation of a space on this device, to this program or to another one. */
-    public VersionVector confirmed(String space, int generation) {
-        VersionVector stored = tracks.stored(space, generation).signed().version();
-        Track track = tracks.byName.get(space);
-        Cursor known = track == null ? Cursor.NONE : track.cursor;
-        return known.generation() == generation ? stored.join(known.signed().version()) : stored;
-    }
-
-    /** Returns whether a space has changes that the server has not confirmed. */
-    public boolean hasUnsent(String space) {
-        Track track = tracks.byName.get(space);
-        return track != null && track.hasUnsent();
     }
 }

@@ -10,8 +10,6 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.spaces.loaded.DeviceLog;
-import org.crdt4j.spaces.loaded.LastChanges;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.store.Store;
@@ -77,7 +75,7 @@ final class Departure implements LastChanges.Keeper {
     private boolean tryToDelete(LoadedSpace loaded) {
         Taken now = ReplicaLog.of(loaded.replica()).atomically(() -> {
             Taken found = take(loaded);
-            lastChange = loaded.lastChanges().lastNumber();
+            lastChange = DeviceSpace.of(loaded).lastChanges.lastNumber();
             return found;
         });
         taken = now;
@@ -86,7 +84,7 @@ final class Departure implements LastChanges.Keeper {
         }
         stored = client.shelf.replaceSpace(track, now.head, now.version, reason, now.changes);
         if (stored != null && reason.kind() == SyncReason.Kind.NO_ACCESS) {
-            loaded.lastChanges().keptUpTo(lastChange);
+            DeviceSpace.of(loaded).lastChanges.keptUpTo(lastChange);
         }
         return stored != null;
     }
@@ -98,7 +96,7 @@ final class Departure implements LastChanges.Keeper {
         if (rest.head.generation() != loaded.generation().number()) {
             /* Another program has deleted the space, and has set aside all that was stored. */
             OwnChanges.Sources none = noSources(client, track.space);
-            return new Taken(rest.head, loaded.storedVersion(), track.sentEdits, OwnChanges.NONE, none);
+            return new Taken(rest.head, DeviceSpace.of(loaded).storedVersion(), track.sentEdits, OwnChanges.NONE, none);
         }
         VersionVector before = replica.version();
         LogRead.Refused unused = rest.applyTo(replica); // what another program has stored
@@ -108,8 +106,8 @@ final class Departure implements LastChanges.Keeper {
                 && last.version.equals(replica.version())) { // taking the changes again might make events again
             return new Taken(rest.head, last.version, last.edits, last.changes, last.sources);
         }
-        OwnChanges.Sources sources = new DeviceLog(store, loaded, client.spaces.settings())
-                .sources(UnsentNotes.read(store, track.space, atServer));
+        OwnChanges.Sources sources =
+                DeviceSpace.of(loaded).readLog().sources(UnsentNotes.read(store, track.space, atServer));
         OwnChanges changes = client.tracks.hasOwnEvents(track, atServer, replica.version())
                 ? OwnChanges.since(replica, atServer.meet(replica.version()), sources)
                 : OwnChanges.NONE;

@@ -47,17 +47,17 @@ public final class Device {
     }
 
     /** Returns the identity in a space that a number selects. The same number selects another one after a restart. */
-    public ReplicaId identity(String space, long number) {
+    ReplicaId identity(String space, long number) {
         return key.identity(space, number ^ run);
     }
 
     /** Returns an identity in a space that has no events. */
-    public ReplicaId newIdentity(String space) {
+    ReplicaId newIdentity(String space) {
         return identity(space, ThreadLocalRandom.current().nextLong());
     }
 
     /** Returns the time of the server, as far as it is known. */
-    public Clock time() {
+    Clock time() {
         return Clocks.ofMillis(() -> clock.getAsLong() + offset);
     }
 

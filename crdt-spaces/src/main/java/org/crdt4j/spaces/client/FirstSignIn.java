@@ -28,7 +28,7 @@ import org.crdt4j.spaces.store.Store;
  * Makes a store that was used without a server the store of a client. A server takes only events under the identities of a device, so the
  * events of each space get such identities. A snapshot with the same entries replaces the log of a space, and a start that is interrupted goes on at the next one.
  */
-public final class FirstSignIn {
+final class FirstSignIn {
 
     private static final int PAGE = 500;
 
@@ -36,14 +36,14 @@ public final class FirstSignIn {
     private final Store store;
     private final Device device;
 
-    public FirstSignIn(SpaceHost host, Device device) {
+    FirstSignIn(SpaceHost host, Device device) {
         this.host = host;
         this.device = device;
         store = host.deviceStore();
     }
 
     /** Converts the spaces if that is necessary, before any of them is loaded. */
-    public void run(long ownLease) {
+    void run(long ownLease) {
         if (!Secrets.hasSigningKey(store)) { // every start without a server creates that key
             return;
         } else if (ClientsMark.isSetAnywhere(store)) {

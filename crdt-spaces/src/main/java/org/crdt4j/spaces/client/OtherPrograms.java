@@ -7,14 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
-import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.store.Store;
 
 /**
  * Finds what other programs have written to the store of the device, since they may end before they have sent it. A loaded space reports what
- * it reads, and the feed of the store names the other spaces. The public methods are thread-safe; the connection's queue owns the state.
+ * it reads, and the feed of the store names the other spaces. The connection's queue owns the state and calls {@link #check}. The other
+ * methods are thread-safe.
  */
-public final class OtherPrograms {
+final class OtherPrograms {
 
     private static final int PAGE = 500;
 
@@ -30,7 +30,7 @@ public final class OtherPrograms {
     }
 
     /** Takes the news that a read of the store has taken a loaded space from one version to another. */
-    public void read(String space, VersionVector before, VersionVector after) {
+    void read(String space, VersionVector before, VersionVector after) {
         Track track = client.tracks.byName.get(space);
         if (track != null
                 && client.tracks.hasOwnEvents(
@@ -40,7 +40,7 @@ public final class OtherPrograms {
     }
 
     /** Takes the news that a space was loaded up to a head. */
-    public void loaded(String space, Store.Head head) {
+    void loaded(String space, Store.Head head) {
         Track track = client.tracks.byName.get(space);
         int known = track == null ? head.generation() : track.cursor.generation();
         if (track != null && (known == Cursor.ANY ? head.position() > 0 : known != head.generation())) {
@@ -48,21 +48,8 @@ public final class OtherPrograms {
         }
     }
 
-    /**
-     * Sets aside what a replica has beyond the stored version, since another program has deleted a generation of its space from the device. The
-     * future tells whether that is stored as work that awaits access.
-     */
-    public CompletableFuture<Boolean> deleted(String space, int generation, Replica copy, VersionVector stored) {
-        return Departure.deletedByAnother(client, space, generation, copy, stored);
-    }
-
-    /** Returns whether a generation of a space has left the device because it was revoked. It reads the store on the calling thread. */
-    public boolean wasRevoked(String space, int generation) {
-        return client.shelf.revokedAt(space, generation).isPresent();
-    }
-
     /** Looks soon at the spaces that are not loaded. */
-    public void checkSoon() {
+    void checkSoon() {
         if (isCheckPosted.compareAndSet(false, true)) {
             client.post(() -> {
                 isCheckPosted.set(false);

@@ -64,7 +64,7 @@ final class OwnDefaults {
         List<byte[]> doubtful =
                 new Claims(client.spaces.deviceStore(), loaded.name()).messagesOf(initial.inDoubt(server));
         if (doubtful.isEmpty()) {
-            return loaded.receive(answer);
+            return DeviceSpace.of(loaded).receive(answer);
         }
         AtomicReference<@Nullable String> problem = new AtomicReference<>();
         return ReplicaLog.of(loaded.replica())
@@ -77,7 +77,8 @@ final class OwnDefaults {
                     List<byte[]> arriving = new ArrayList<>(
                             late.stream().map(initial::withdrawalOf).toList());
                     arriving.addAll(answer);
-                    Runnable reception = () -> problem.set(loaded.receive(arriving));
+                    Runnable reception =
+                            () -> problem.set(DeviceSpace.of(loaded).receive(arriving));
                     if (late.isEmpty()) {
                         reception.run();
                     } else if (!stepFor(track, loaded, late).take(arriving, server, reception)) {
@@ -98,7 +99,7 @@ final class OwnDefaults {
     /* The content has no edits, or the log has them only as a part of a state. */
     private static @Nullable String receiveBesideState(
             Track track, LoadedSpace loaded, List<byte[]> late, List<byte[]> arriving) {
-        return loaded.receive(arriving, (log, reception) -> {
+        return DeviceSpace.of(loaded).receive(arriving, (log, reception) -> {
             List<Function<ReplicaId, Optional<byte[]>>> edits = late.stream()
                     .map(InitialContent.of(loaded.replica())::takeEditsOf)
                     .toList();

@@ -16,7 +16,6 @@ import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.InitialContent;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.queue.Entry;
-import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.SyncReason;
 
@@ -126,7 +125,7 @@ record Refusals(
                 ? Outcome.INSEPARABLE
                 : withBacklog(upload.plan().isAsMade() ? this::setAsideSingly : this::setAsideAll);
         if (outcome == Outcome.INSEPARABLE) { // all unsent changes are set aside, and the space is fetched again
-            track.client.tracks.drop(track, SpaceHost.Cause.ASKED, first);
+            track.client.tracks.drop(track, DropCause.ASKED, first);
             track.receipts.failDropped();
         } else if (outcome == Outcome.NOT_IN_THE_WAY) {
             track.refuse(first);

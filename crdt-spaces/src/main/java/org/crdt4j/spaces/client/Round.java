@@ -9,7 +9,6 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
@@ -109,12 +108,12 @@ final class Round {
                 if (track.heldBack.refusedContent().isEmpty()) { // or the next start would not send it
                     client.cursors.move(track, track.cursor.withSentUpTo(position));
                 }
-                loaded.allSent();
+                loaded.retrySnapshot();
             }
             return false;
         });
         if (isAhead) { // a read-only client may not upload lost data, so it starts again
-            restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
+            restart(DropCause.RESTORED, Reasons.RESTORED);
         } else if (!upload[0].parts().isEmpty()) {
             track.upload(upload[0], server); // with the changes made during the planning
             if (server.isEmpty()) {
@@ -321,8 +320,8 @@ final class Round {
             }
             switch (why) {
                 case NO_ACCESS -> deny();
-                case DELETED -> restart(SpaceHost.Cause.DELETED, Reasons.DELETED);
-                case RESTORED -> restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
+                case DELETED -> restart(DropCause.DELETED, Reasons.DELETED);
+                case RESTORED -> restart(DropCause.RESTORED, Reasons.RESTORED);
                 case TOO_MANY -> pause(Objects.requireNonNullElse(explanation, Reasons.TOO_MANY_SPACES));
                 case LATER -> pause(Objects.requireNonNullElse(explanation, Reasons.LATER));
             }
@@ -334,7 +333,7 @@ final class Round {
     private void deny() {
         boolean isDropped = !track.cursor.signed().version().isEmpty();
         if (isDropped) {
-            client.tracks.drop(track, SpaceHost.Cause.REVOKED, Reasons.NO_ACCESS);
+            client.tracks.drop(track, DropCause.REVOKED, Reasons.NO_ACCESS);
         }
         /* Access may have been granted between the request and a later call, so that call gets a request of its own. */
         track.isOutdated = track.receipts.failWaiting(Reasons.NO_ACCESS, isDropped ? Long.MAX_VALUE : lastCaller);
@@ -342,7 +341,7 @@ final class Round {
     }
 
     /* Those who only wait for the server's state go on waiting, unless changes were lost. */
-    private void restart(SpaceHost.Cause cause, SyncReason reason) {
+    private void restart(DropCause cause, SyncReason reason) {
         boolean hasLoss = track.hasUnsent();
         client.tracks.drop(track, cause, reason);
         if (hasLoss) {

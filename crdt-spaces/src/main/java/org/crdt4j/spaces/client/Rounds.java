@@ -2,7 +2,6 @@
 package org.crdt4j.spaces.client;
 
 import org.crdt4j.replica.ReplicaObjects;
-import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
@@ -164,7 +163,7 @@ final class Rounds {
     }
 
     ReplicaObjects reset(Track track) {
-        ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, Reasons.RESET);
+        ReplicaObjects copy = client.tracks.drop(track, DropCause.ASKED, Reasons.RESET);
         track.receipts.failDropped();
         consider(track);
         return copy;

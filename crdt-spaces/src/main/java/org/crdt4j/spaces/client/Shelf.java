@@ -440,7 +440,7 @@ final class Shelf {
             } else if (loaded.replica().version().covers(work.base())) {
                 OwnDefaults.claimAgain(client, loaded, Entries.unpack(changes));
                 track.edited(); // first, so that the status is never STORED while the space shows the changes
-                if (loaded.receive(Entries.unpack(changes)) == null) {
+                if (DeviceSpace.of(loaded).receive(Entries.unpack(changes)) == null) {
                     returned.add(work);
                 }
             }

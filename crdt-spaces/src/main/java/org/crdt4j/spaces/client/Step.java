@@ -18,7 +18,6 @@ import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.replica.queue.Reissued.Piece;
 import org.crdt4j.replica.queue.Reissued.Reduction;
 import org.crdt4j.replica.queue.Verdicts;
-import org.crdt4j.spaces.loaded.DeviceLog;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +70,7 @@ final class Step {
         verdicts = backlog.verdicts();
         track.heldBack.released();
         originals = new Originals(backlog, verdicts);
-        log = new DeviceLog(client.spaces.deviceStore(), backlog.loaded, client.spaces.settings());
+        log = DeviceSpace.of(backlog.loaded).readLog();
     }
 
     private static boolean isUnderWay(Client client, Instant time) {

@@ -9,8 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.ReplicaObjects;
-import org.crdt4j.spaces.host.SpaceHost;
-import org.crdt4j.spaces.loaded.LastChanges;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
@@ -74,16 +72,16 @@ final class Tracks {
     }
 
     /** Sets the unsent changes of a space aside, deletes the space from the device, and returns what it was. */
-    ReplicaObjects drop(Track track, SpaceHost.Cause cause, SyncReason reason) {
+    ReplicaObjects drop(Track track, DropCause cause, SyncReason reason) {
         client.spaces.refresh(track.space, null); // another program may have changed it
         if (client.spaces.use(track.space, loaded -> follow(track, loaded.head().generation()))
-                && cause != SpaceHost.Cause.ASKED) {
+                && cause != DropCause.ASKED) {
             return client.spaces.use(track.space, LoadedSpace::replica); // the other program has had the same answer
         }
         VersionVector stored = track.cursor.signed().version();
         if (track.server != null) { // a restored server has less than it has confirmed
             stored = stored.meet(track.server);
-        } else if (cause == SpaceHost.Cause.RESTORED) { // it has lost the whole generation
+        } else if (cause == DropCause.RESTORED) { // it has lost the whole generation
             stored = VersionVector.empty();
         }
         Departure departure = new Departure(client, track, reason, stored);
@@ -98,7 +96,7 @@ final class Tracks {
         Consumer<LoadedSpace> deletion = loaded -> client.spaces.deviceStore().delete(track.space);
         return remove(
                 track,
-                SpaceHost.Cause.ASKED,
+                DropCause.ASKED,
                 Reasons.LEFT,
                 deletion,
                 (copy, passedOn) -> CompletableFuture.completedFuture(false));
@@ -106,19 +104,23 @@ final class Tracks {
 
     private ReplicaObjects remove(
             Track track,
-            SpaceHost.Cause cause,
+            DropCause cause,
             SyncReason reason,
             Consumer<LoadedSpace> deletion,
             LastChanges.Keeper keeper) {
         long edits = track.edits.get();
         int drops = track.drops.get();
-        ReplicaObjects copy = client.spaces.drop(
-                track.space,
-                cause,
-                deletion,
-                () -> track.drops.compareAndSet(drops, drops + 1),
-                version -> cause == SpaceHost.Cause.RESTORED || hasUnconfirmed(track, version),
-                keeper);
+        ReplicaObjects copy = client.spaces.use(track.space, loaded -> {
+            DeviceSpace.of(loaded)
+                    .drop(
+                            cause,
+                            deletion,
+                            () -> track.drops.compareAndSet(drops, drops + 1),
+                            version -> cause == DropCause.RESTORED || hasUnconfirmed(track, version),
+                            keeper);
+            return loaded.replica();
+        });
+        client.spaces.refreshSoon(track.space);
         track.sentEdits = edits;
         long mayBeSentUpTo = switch (cause) {
             case REVOKED -> Long.MAX_VALUE; // the work is sent when the access returns

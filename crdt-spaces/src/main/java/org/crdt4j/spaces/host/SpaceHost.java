@@ -6,18 +6,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
-import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.loaded.Caller;
-import org.crdt4j.spaces.loaded.DeviceLog;
 import org.crdt4j.spaces.loaded.LargeCopies;
-import org.crdt4j.spaces.loaded.LastChanges;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
@@ -33,18 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The one facade of open spaces for the parts that build on them: the server, the client, the history and the editors. Thread-safe. */
 public final class SpaceHost implements Archive.Host {
-
-    /** Why a client drops a space from its device. */
-    public enum Cause {
-        /** The application has asked for it, and gets the copy. */
-        ASKED,
-        /** The user may no longer read it. */
-        REVOKED,
-        /** It was deleted at the server. */
-        DELETED,
-        /** The database of the server was restored, and this client cannot upload what was lost. */
-        RESTORED
-    }
 
     private final Settings settings;
     private final Store store;
@@ -119,6 +101,11 @@ public final class SpaceHost implements Archive.Host {
         return spaces.cache.peek(space) != null;
     }
 
+    /** Returns the copy of a space that is in memory now, or null. It is not held, and may be stale. */
+    public @Nullable LoadedSpace peek(String space) {
+        return spaces.cache.peek(space);
+    }
+
     /** Whether a thread is using a space now. That may be code of the application, which can keep its lock for any time. */
     public boolean isInUse(String space) {
         LoadedSpace loaded = spaces.cache.peek(space);
@@ -136,6 +123,11 @@ public final class SpaceHost implements Archive.Host {
         if (latestTag == null || loaded == null || !loaded.isAt(latestTag)) {
             spaces.reader.refresh(space);
         }
+    }
+
+    /** Like {@link #refresh}, but later and on another thread. */
+    public void refreshSoon(String space) {
+        spaces.reader.request(space);
     }
 
     /** Calls a listener with the name of each space that was loaded again in place of a stale copy. It must not block. */
@@ -171,12 +163,6 @@ public final class SpaceHost implements Archive.Host {
         }
     }
 
-    /** Returns the messages of a loaded space after its snapshot, with those that are not stored yet and without withdrawn content. */
-    public List<byte[]> storedMessages(String space) {
-        LoadedSpace loaded = spaces.cache.peek(space);
-        return loaded == null ? List.of() : new DeviceLog(store, loaded, settings).changes();
-    }
-
     /** Writes marks in one commit. */
     public void save(List<Store.Append> marks) {
         try {
@@ -184,44 +170,6 @@ public final class SpaceHost implements Archive.Host {
         } catch (FencedException fenced) {
             throw new StoreException("another process has taken the identity of this one", fenced);
         }
-    }
-
-    /**
-     * Deletes a space from the device of a client, and returns what it was. The store deletes first. No later change of the loaded copy can be
-     * stored, so none gets lost without a report.
-     *
-     * @param deletion makes the store delete the loaded space
-     * @param deleted runs once the store has deleted it, before the application can notice; on any thread, and perhaps repeatedly
-     * @param hasLoss tells from the last version whether the application has to hear of lost changes
-     * @param keeper gets the changes that the application makes meanwhile
-     */
-    public ReplicaObjects drop(
-            String space,
-            Cause cause,
-            Consumer<LoadedSpace> deletion,
-            Runnable deleted,
-            Predicate<VersionVector> hasLoss,
-            LastChanges.Keeper keeper) {
-        Reason reason = switch (cause) {
-            case ASKED, DELETED -> Reason.DELETED;
-            case REVOKED -> Reason.REVOKED;
-            case RESTORED -> Reason.FENCED;
-        };
-        Replica copy = spaces.use(space, loaded -> {
-            loaded.setDropping(new LoadedSpace.Dropping(reason, cause != Cause.ASKED, false, deleted, keeper));
-            try {
-                deletion.accept(loaded);
-            } catch (RuntimeException failure) {
-                loaded.setDropping(null);
-                throw failure;
-            }
-            loaded.end(Reason.DELETED);
-            loaded.setDropping(new LoadedSpace.Dropping(
-                    reason, cause != Cause.ASKED, hasLoss.test(loaded.replica().version()), deleted, keeper));
-            return loaded.replica();
-        });
-        spaces.reader.request(space);
-        return copy;
     }
 
     @Override

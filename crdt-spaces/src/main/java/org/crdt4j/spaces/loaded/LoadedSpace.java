@@ -12,8 +12,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,6 +23,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
@@ -42,7 +41,6 @@ import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Head;
-import org.crdt4j.spaces.threads.Waiters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,19 +48,29 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The replica has all entries up to the {@linkplain #head head}. The head moves only when a read has been applied, or when a commit has
  * stored changes that were applied before.
+ *
+ * <p>This class has what a server and a device do alike. The protected methods are the points at which they differ: {@code host.ServerSpace} and
+ * {@code client.DeviceSpace} implement them.
  */
-public final class LoadedSpace extends Cached {
+public abstract class LoadedSpace extends Cached {
 
     /**
-     * A client is deleting the space from its device.
+     * What the loaded spaces of a process share.
      *
-     * @param isReported whether the application hears of a loss
-     * @param hasLoss whether changes that the device has stored are lost
-     * @param deleted runs before the application can see the space empty; may be repeated
-     * @param keeper gets the changes that the application makes meanwhile
+     * @param deadlines null unless this process stores deadlines
+     * @param changed is called whenever a space has a change for the store
      */
-    public record Dropping(
-            Reason reason, boolean isReported, boolean hasLoss, Runnable deleted, LastChanges.Keeper keeper) {}
+    public record Context(
+            Settings settings,
+            Store store,
+            Cache<String, LoadedSpace> cache,
+            Executor callbacks,
+            PendingCalls calls,
+            Diagnostics diagnostics,
+            Losses losses,
+            Wiring wiring,
+            @Nullable DeadlineMarks deadlines,
+            Consumer<LoadedSpace> changed) {}
 
     /**
      * The result of a query of the replica.
@@ -72,8 +80,8 @@ public final class LoadedSpace extends Cached {
      */
     public record AtHead<R>(R result, Head head, boolean isExact) {}
 
-    /** The author of what has come from the server, in the log of a device. */
-    private static final String SERVER = "server";
+    /** Clients get a change as it was made while it is among these, and otherwise the object that it has changed. */
+    protected static final int RECENT_EVENT_BYTES = 64 << 10;
 
     /** Whether the store is known to have the mark of a space with clients. */
     public volatile boolean hasClients;
@@ -84,20 +92,11 @@ public final class LoadedSpace extends Cached {
     /** Counts the uploads that a rule has accepted. It grows under the lock of the replica. */
     public final AtomicLong checkedUploads = new AtomicLong();
 
-    final Unconfirmed unconfirmed;
+    protected final Context context;
+    protected final Unconfirmed unconfirmed;
 
-    private final Settings settings;
-    private final Executor callbacks;
-    private final Cache<String, LoadedSpace> cache;
-    private final Diagnostics diagnostics;
-    private final Losses losses;
-    private final Wiring wiring;
-    private final Consumer<LoadedSpace> changed;
     private final String name;
     private final Replica replica;
-
-    /* null at a server */
-    private final @Nullable LastChanges lastChanges;
 
     /* null unless this process stores deadlines */
     private final @Nullable NextDeadline deadline;
@@ -136,64 +135,50 @@ public final class LoadedSpace extends Cached {
     private final AtomicInteger hints = new AtomicInteger();
     private volatile int hintsRead;
 
-    /* whether the changes of the server that wait for their commit have declared more traces as forgotten */
-    private volatile boolean hasForgottenMore;
-
-    /* Whether a read of the log is being applied. The lock of the replica guards it. */
-    private boolean isReading;
-
     private volatile boolean isSucceeded;
     private volatile boolean hasLostConfirmedChanges;
-    private volatile @Nullable Dropping dropping;
 
-    /** Creates an empty space. {@code changed} is called whenever it has a change for the store. */
-    LoadedSpace(
-            String name,
-            Settings settings,
-            Cache<String, LoadedSpace> cache,
-            Executor callbacks,
-            PendingCalls calls,
-            Diagnostics diagnostics,
-            Losses losses,
-            Wiring wiring,
-            @Nullable DeadlineMarks deadlines,
-            Consumer<LoadedSpace> changed) {
-        super(cache);
+    /** Creates an empty space. */
+    protected LoadedSpace(String name, ReplicaBuilder builder, Context context) {
+        super(context.cache);
         this.name = name;
-        this.settings = settings;
-        this.callbacks = callbacks;
-        this.cache = cache;
-        this.diagnostics = diagnostics;
-        this.losses = losses;
-        this.wiring = wiring;
-        this.changed = changed;
-        replica = wiring.replica(name).open();
-        replica.listenerCalls().forPeersBy(calls);
-        unconfirmed = new Unconfirmed(replica, () -> changed.accept(this), this::edited, callbacks);
-        lastChanges = settings.isClient() ? new LastChanges(name, replica, unconfirmed, diagnostics) : null;
-        if (settings.isClient()) {
-            unconfirmed.foldAbove(DeviceLog.UNSENT_BYTES);
-        }
-        deadline = deadlines == null ? null : new NextDeadline(deadlines, name, replica);
+        this.context = context;
+        replica = builder.open();
+        replica.listenerCalls().forPeersBy(context.calls);
+        unconfirmed = new Unconfirmed(replica, () -> context.changed.accept(this), this::edited, context.callbacks);
+        deadline = context.deadlines == null ? null : new NextDeadline(context.deadlines, name, replica);
         if (deadline != null) {
             unconfirmed.beforeWriter(deadline::update);
         }
     }
 
+    /** Returns the generation of the log that it is loaded from. It may use the store. */
+    protected abstract Generation generationOf(Head first);
+
+    /** Returns the identity under which it writes, given the one that the lease has in this space. */
+    protected abstract ReplicaId identity(ReplicaId leased);
+
+    /** Whether an earlier holder of the lease may have written under that identity. */
+    protected abstract boolean inheritsIdentity();
+
+    /** Ends the loading, before any other thread can use the space. It may use the store. */
+    protected abstract void loaded();
+
+    /** Returns the messages of a run as they are stored. */
+    protected abstract List<byte[]> toStore(List<byte[]> run);
+
+    /** Whether no other replica can have changes that renew an object here, so that this one may let objects expire. */
+    protected abstract boolean hasAllChanges();
+
     /**
      * Applies the first read, and continues under the identity of the lease.
      *
-     * @param isProven whether the read is known to have all events of that identity
+     * @param isProven whether the read is known to have all that was written under the lease
      * @param before the stale copy that this one replaces, if any
      * @param filling applies the read within the budget of the cache, and returns whether all of it was taken
      */
-    void load(
-            HeldLease lease,
-            LogRead read,
-            Generation present,
-            boolean isProven,
-            @Nullable LoadedSpace before,
-            BooleanSupplier filling) {
+    void load(HeldLease lease, LogRead read, boolean isProven, @Nullable LoadedSpace before, BooleanSupplier filling) {
+        Generation present = generationOf(read.head);
         readAt = System.nanoTime();
         generation = present;
         synchronized (this) {
@@ -209,11 +194,10 @@ public final class LoadedSpace extends Cached {
             succeed(before, isWhole);
         }
         if (isWhole) { // a refused entry may have events of the identity, so the replica then keeps its random one
-            ReplicaId identity =
-                    wiring.identity(name, HeldLease.identity(lease.lease.identity(), name, present.number()));
+            ReplicaId identity = identity(HeldLease.identity(lease.lease.identity(), name, present.number()));
             long lastEvent = replica.version().get(identity);
             unconfirmed.setStored(identity, lastEvent);
-            own = new OwnEvents(identity, lineage, lastEvent, read.head.position(), isProven);
+            own = new OwnEvents(identity, lineage, lastEvent, read.head.position(), isProven || !inheritsIdentity());
             if (!replica.succession()
                     .resume(identity, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE))) {
                 own = null;
@@ -221,9 +205,7 @@ public final class LoadedSpace extends Cached {
         }
         ReplicaLog.of(replica).loaded(read.changes == 0 ? Long.MAX_VALUE : read.lastMillis);
         expire();
-        if (settings.isClient()) { // only now, since the events of loading are not those of the application
-            unconfirmed.onMade(event -> made(CausalContext.ofInterval(event.origin(), event.first(), event.last())));
-        }
+        loaded();
     }
 
     /** Applies the first read when the cache has room for the estimate from its size. {@code admit} waits for that. */
@@ -243,7 +225,7 @@ public final class LoadedSpace extends Cached {
 
     /** Applies a first read whose size says nothing about its heap. */
     boolean fillInTurn(LogRead read) {
-        cache.decodeInTurn(name, this, read.head, () -> {
+        context.cache.decodeInTurn(name, this, read.head, () -> {
             apply(read);
             measure();
         });
@@ -332,15 +314,10 @@ public final class LoadedSpace extends Cached {
     /** Drops the objects that have been empty for the retention, except for those that clients may still have to hear of. */
     void dropEmptyObjects() {
         long heap = heapBytes();
-        if (wiring.servesClients()) {
+        if (context.wiring.servesClients()) {
             ReplicaLog.of(replica).keepEmptyObjects(KeptDeletions.limit(heap));
         }
         byte[] unused = replica.digest();
-    }
-
-    /* Missing changes, as on a client, may have renewed an object. */
-    private boolean hasAllChanges() {
-        return !isBehind && !isStale() && !settings.isClient();
     }
 
     /** Applies and stores changes of other replicas. What is refused now is in the log for the next load. */
@@ -352,29 +329,6 @@ public final class LoadedSpace extends Cached {
         if (bytes > 0) {
             measure();
         }
-    }
-
-    /** Applies and stores what the server of a client has sent. Returns why some of it was not applied, or null. */
-    public @Nullable String receive(List<byte[]> messages) {
-        return receive(messages, (log, reception) -> reception.run());
-    }
-
-    /**
-     * Like the other form, with further changes that are stored in the same commit.
-     *
-     * @param around runs the reception, and adds the messages that it applies itself to the list
-     */
-    public @Nullable String receive(List<byte[]> messages, BiConsumer<List<byte[]>, Runnable> around) {
-        AtomicReference<@Nullable String> problem = new AtomicReference<>();
-        grow(unconfirmed.receive(
-                SERVER,
-                log -> around.accept(log, () -> {
-                    log.addAll(messages);
-                    VersionVector forgotten = ReplicaLog.of(replica).forgottenEvents();
-                    problem.set(Replay.apply(replica, messages));
-                    hasForgottenMore = !forgotten.covers(ReplicaLog.of(replica).forgottenEvents());
-                })));
-        return problem.get();
     }
 
     /** Runs code that applies messages in the name of this process, and stores those that it adds to the list. Returns whether there are any. */
@@ -396,15 +350,11 @@ public final class LoadedSpace extends Cached {
     }
 
     /** Reports events that the calling thread has made for the application. It must hold the lock of the replica. */
-    public void made(CausalContext events) {
-        if (!isReading) {
-            wiring.made(name, replica, events);
-        }
-    }
+    public void made(CausalContext events) {}
 
-    private void edited(long messageBytes) {
+    /** Takes the size of a local event, under the lock of the replica. */
+    protected void edited(long messageBytes) {
         grow(messageBytes);
-        wiring.edited(name);
     }
 
     /** Runs a query of the replica while nothing changes, and says which head the result belongs to. */
@@ -456,7 +406,7 @@ public final class LoadedSpace extends Cached {
      *
      * @param hintsBefore the number of hints when the read began
      */
-    void take(LogRead read, int hintsBefore, Store store) {
+    void take(LogRead read, int hintsBefore) {
         OwnEvents.Maker maker = makerOf(identity -> read.lastEventOf(identity, replica), lease().isUnexpired());
         if (maker == OwnEvents.Maker.ANOTHER) {
             lease().droppedEvents(name);
@@ -472,14 +422,17 @@ public final class LoadedSpace extends Cached {
             hintsRead = hintsBefore;
             OwnEvents events = own;
             if (events != null && events.readUpTo(read.head.position())) {
-                changed.accept(this);
+                context.changed.accept(this);
             }
             if (deadline != null && hasReadOwnCommits()) {
-                deadline.afterRead(store, generation.number());
+                deadline.afterRead(context.store, generation.number());
             }
             measureIfDue();
         }
     }
+
+    /** Follows each read of the log after the first one, whether or not it was applied. */
+    protected void afterRead(LogRead read) {}
 
     private synchronized boolean hasReadOwnCommits() {
         return head.position() >= committedUpTo;
@@ -496,11 +449,7 @@ public final class LoadedSpace extends Cached {
     private boolean apply(LogRead read) {
         boolean wasBehind = isBehind;
         Optional<LogRead.Refused> refused = ReplicaLog.of(replica).atomically(() -> {
-            VersionVector before = settings.isClient() ? replica.version() : null;
             LogRead.Refused first = applyToReplica(read);
-            if (before != null) {
-                wiring.read(name, before, replica.version());
-            }
             Head reached = first == null ? read.head : new Head(generation.number(), first.after(), 0);
             synchronized (this) {
                 if (reached.position() >= head.position()) {
@@ -511,20 +460,16 @@ public final class LoadedSpace extends Cached {
             return Optional.ofNullable(first);
         });
         if (refused.isPresent() && !wasBehind) {
-            diagnostics.refused(name, refused.get().reason());
+            context.diagnostics.refused(name, refused.get().reason());
         }
         replica.trim();
         snapshotIfDue();
         return refused.isEmpty();
     }
 
-    private LogRead.@Nullable Refused applyToReplica(LogRead read) {
-        isReading = true;
-        try {
-            return read.applyTo(replica);
-        } finally {
-            isReading = false;
-        }
+    /** Gives a read to the replica, under its lock. Returns the first entry that was refused, or null. */
+    protected LogRead.@Nullable Refused applyToReplica(LogRead read) {
+        return read.applyTo(replica);
     }
 
     /** Whether the writer has to ask for the head of the log before it stores a batch. */
@@ -551,7 +496,7 @@ public final class LoadedSpace extends Cached {
 
     /** Records that the commit of a batch begins, and returns the marks that go with it. */
     Map<String, byte[]> beginCommit(Unconfirmed.Batch batch) {
-        Map<String, byte[]> marks = new HashMap<>(wiring.marks(name, generation.number()));
+        Map<String, byte[]> marks = new HashMap<>(marks());
         OwnEvents events = own;
         if (events != null && batch.hasLocalEvents()) {
             marks.putAll(events.beginCommit());
@@ -563,6 +508,11 @@ public final class LoadedSpace extends Cached {
             deadline.beginCommit(marks);
         }
         return marks;
+    }
+
+    /** Returns further marks that go into each commit. */
+    protected Map<String, byte[]> marks() {
+        return Map.of();
     }
 
     /** Records that a batch is the end of a log with this head. Returns false if other processes wrote entries before it that are not applied. */
@@ -592,36 +542,21 @@ public final class LoadedSpace extends Cached {
             events.endCommit();
         }
         snapshotIfDue(); // before the confirmation, since closing waits only for the snapshots that are due by then
-        if (hasForgottenMore && batch.runs().stream().anyMatch(run -> SERVER.equals(run.author()))) {
-            hasForgottenMore = false;
-            wiring.snapshotIsNeeded(name);
-        }
+        committed(batch);
         unconfirmed.confirm(batch);
         account();
         return follows;
     }
 
-    /** Asks for a snapshot that was put off because the space had unsent changes. */
-    public void allSent() {
+    /** Takes a batch that the store has, before its futures are completed. */
+    protected void committed(Unconfirmed.Batch batch) {}
+
+    /** Asks again for a snapshot that was put off. */
+    public void retrySnapshot() {
         synchronized (this) {
             tail.askAgain();
         }
         snapshotIfDue();
-    }
-
-    /** Returns the messages of a run as they are stored. A device keeps its changes apart, so that it can withdraw single ones. */
-    List<byte[]> toStore(List<byte[]> run) {
-        return settings.isClient() ? run : ReplicaLog.of(replica).join(run);
-    }
-
-    /** Takes out the events that another program has withdrawn from the store of this device. */
-    void followWithdrawals(LogRead read, Store store) {
-        if (settings.isClient() && read.hasReplacements() && !isStale()) {
-            ReplicaLog.of(replica).atomically(() -> {
-                new DeviceLog(store, this, settings).follow(read.replacements());
-                return true;
-            });
-        }
     }
 
     private void snapshotIfDue() {
@@ -630,7 +565,7 @@ public final class LoadedSpace extends Cached {
             isDue = tail.takeDue();
         }
         if (isDue) {
-            wiring.snapshotIsDue(name);
+            context.wiring.snapshotIsDue(name);
         }
     }
 
@@ -652,7 +587,8 @@ public final class LoadedSpace extends Cached {
         snapshotIfDue();
     }
 
-    private synchronized void grow(long messageBytes) {
+    /** Adds messages that the replica has applied to the estimate of its heap. */
+    protected final synchronized void grow(long messageBytes) {
         footprint.add(messageBytes);
         hasDoubled = footprint.hasDoubled();
         account();
@@ -666,7 +602,7 @@ public final class LoadedSpace extends Cached {
     }
 
     private boolean isMemoryShort() {
-        return cache.bytes() > settings.memory() / 2;
+        return context.cache.bytes() > context.settings.memory() / 2;
     }
 
     /* A small space gets an estimate at first, and the upkeep measures it later. */
@@ -763,87 +699,54 @@ public final class LoadedSpace extends Cached {
 
     /** Whether the calling thread is inside an update or a query of the replica. */
     boolean isLockedHere() {
-        return wiring.isLockedHere(replica);
+        return context.wiring.isLockedHere(replica);
     }
 
     /** Whether this is the space of a name in a cache. */
     boolean is(Cache<String, LoadedSpace> otherCache, String space) {
-        return cache == otherCache && name.equals(space);
-    }
-
-    public void setDropping(@Nullable Dropping newDropping) {
-        dropping = newDropping;
+        return context.cache == otherCache && name.equals(space);
     }
 
     /** Ends its writing for good, and fails the futures of unconfirmed changes. Only the first reason counts. */
     public LostChangesException end(Reason reason) {
-        Dropping drop = dropping;
-        if (drop != null && reason == Reason.DELETED) {
-            drop.deleted.run(); // a reader or the writer may notice it before the client's call of the store returns
-        }
-        Reason cause = drop == null ? causeOf(reason) : drop.reason;
+        LostChangesException loss = lossOf(reason);
         LostChangesException first;
         synchronized (this) {
-            first = lost == null ? lossOf(cause, drop) : lost;
+            first = lost == null ? loss : lost;
             lost = first;
             if (!isClosed) {
-                losses.ended(this);
+                context.losses.ended(this);
             }
         }
         unconfirmed.fail(first);
         return first;
     }
 
-    /* A client that deletes a space from its device has not lost its identity. It gives that reason only for a restore of the server. */
-    private LostChangesException lossOf(Reason cause, @Nullable Dropping drop) {
-        return drop != null && cause == Reason.FENCED
-                ? wiring.lossByRestore(name, replica)
-                : wiring.loss(name, cause, replica);
+    /** Whether {@link #end} was called. */
+    protected final boolean hasEnded() {
+        return lost != null;
     }
 
-    /* Another program that deletes a space from the device notes in the store whether it was revoked. */
-    private Reason causeOf(Reason reason) {
-        boolean isRevoked = reason == Reason.DELETED && lost == null && wiring.wasRevoked(name, generation.number());
-        return isRevoked ? Reason.REVOKED : reason;
+    /** Returns the exception that reports its end. It may use the store. */
+    protected LostChangesException lossOf(Reason reason) {
+        return context.wiring.loss(name, reason, replica);
     }
 
-    /** Returns what becomes of the changes that this copy of a client gets while its space leaves the device. */
-    public LastChanges lastChanges() {
-        return Objects.requireNonNull(lastChanges);
-    }
-
-    private LastChanges.Keeper keeper() {
-        Dropping drop = dropping;
-        if (drop != null) {
-            return drop.keeper;
-        }
-        return (copy, passedOn) -> isDeleted() && !unconfirmed.isEmpty()
-                ? wiring.deletedByAnother(
-                        name, generation.number(), copy, storedVersion().join(passedOn))
-                : CompletableFuture.completedFuture(isDeleted());
-    }
-
-    /** Returns the version of the replica without the events of its own that the store has not confirmed. */
-    public VersionVector storedVersion() {
-        Map<ReplicaId, Long> stored = new HashMap<>();
-        replica.version().forEach(stored::put);
-        stored.put(replica.id(), unconfirmed.lastStored(replica.id()));
-        stored.values().removeIf(event -> event == 0);
-        return VersionVector.copyOf(stored);
+    /** Whether it has changes of whose loss the application has to hear. */
+    protected boolean hasLossToReport() {
+        return !unconfirmed.isEmpty() || hasLostConfirmedChanges;
     }
 
     /** Tells the application if this copy has changes that the store will not get, unless it has been told of them. */
     void reportLoss() {
-        Dropping drop = dropping;
-        boolean hasLoss = !unconfirmed.isEmpty() || hasLostConfirmedChanges;
-        if (drop == null ? !hasLoss : !drop.isReported || !(hasLoss || drop.hasLoss)) {
+        if (!hasLossToReport()) {
             return;
         }
         LostChangesException loss = end(Reason.FENCED);
         long last = unconfirmed.lastNumber();
         Runnable call;
         synchronized (this) {
-            call = last > reportedUpTo ? losses.add(loss) : () -> {};
+            call = last > reportedUpTo ? context.losses.add(loss) : () -> {};
             reportedUpTo = Math.max(reportedUpTo, last);
         }
         call.run();
@@ -870,45 +773,23 @@ public final class LoadedSpace extends Cached {
         return unconfirmed.confirmation();
     }
 
-    /** Like {@link #confirmation}, but it also succeeds if a client stores the changes as revoked work, which it sends when the access returns. */
-    CompletableFuture<Void> confirmationInLogOrAside() {
-        long number = unconfirmed.lastNumber();
-        CompletableFuture<Void> inLog = confirmation();
-        if (lastChanges == null || (inLog.isDone() && !inLog.isCompletedExceptionally())) {
-            return inLog;
-        }
-        CompletableFuture<Void> result = new CompletableFuture<>();
-        var unused = inLog.whenComplete((done, failure) -> {
-            if (failure == null) {
-                result.complete(null);
-            } else if (failure instanceof LostChangesException loss && isDeleted()) {
-                wiring.afterDeletion(name, () -> completeIfKept(result, number, loss));
-            } else {
-                result.completeExceptionally(failure);
-            }
-        });
-        Waiters.passCancellation(result, inLog);
-        return result;
+    /** Like {@link #confirmation}, but it also succeeds if the changes are stored outside the log, from where they can still return. */
+    protected CompletableFuture<Void> confirmationInLogOrAside() {
+        return confirmation();
     }
 
-    private void completeIfKept(CompletableFuture<Void> result, long number, LostChangesException loss) {
-        var unused = lastChanges()
-                .keep(number, keeper())
-                .thenApplyAsync(
-                        isKept -> isKept ? result.complete(null) : result.completeExceptionally(loss), callbacks);
-    }
+    /** Runs when it takes no further events, before its replica is closed. */
+    protected void beforeClosing() {}
 
     @Override
-    protected void close() {
+    protected final void close() {
         unconfirmed.detach();
-        if (lastChanges != null) {
-            lastChanges.close(keeper());
-        }
+        beforeClosing();
         replica.close();
         reportLoss();
         synchronized (this) {
             isClosed = true;
         }
-        losses.closed(this);
+        context.losses.closed(this);
     }
 }

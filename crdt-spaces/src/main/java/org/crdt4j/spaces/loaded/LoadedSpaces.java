@@ -27,7 +27,6 @@ import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.DeadlineMarks;
-import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
@@ -65,6 +64,7 @@ public final class LoadedSpaces {
     private final Losses losses;
     private final PendingCalls calls;
     private final Wiring wiring;
+    private final LoadedSpace.Context context;
     private final List<Consumer<String>> replacementListeners = new CopyOnWriteArrayList<>();
     private final Set<String> densePrefixes = new CopyOnWriteArraySet<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -78,7 +78,7 @@ public final class LoadedSpaces {
         this.threads = threads;
         this.diagnostics = diagnostics;
         this.wiring = wiring;
-        losses = new Losses(settings.onLost(), this::dropped, threads.callbacks, diagnostics);
+        losses = new Losses(settings.onLost(), wiring::dropped, threads.callbacks, diagnostics);
         largeCopies = new LargeCopies(settings.memory());
         calls = new PendingCalls(threads.callbacks);
         cache = new Cache<>(
@@ -87,13 +87,17 @@ public final class LoadedSpaces {
         deadlines = !settings.keepsEmptyObjects() && store.keepsDeadlines() ? deadlinesOf(settings) : null;
         writer = new Writer(settings, leases, cache, deadlines, diagnostics, this::refreshSoon);
         reader = new Reader(store, cache, writer, threads.readers, diagnostics);
-    }
-
-    /* A deletion is in the feed by itself. On a device, the feed tells other programs of commits. */
-    private void dropped(LostChangesException loss) {
-        if (loss.reason() == Reason.FENCED && !settings.isClient()) {
-            reader.droppedReads.add(loss.space());
-        }
+        context = new LoadedSpace.Context(
+                settings,
+                store,
+                cache,
+                threads.callbacks,
+                calls,
+                diagnostics,
+                losses,
+                wiring,
+                deadlines,
+                writer::request);
     }
 
     private static DeadlineMarks deadlinesOf(Settings settings) {
@@ -196,6 +200,13 @@ public final class LoadedSpaces {
         return !isClosed.getAndSet(true);
     }
 
+    /** Begins a last renewal of the lease, for which {@link #storeAll} waits. It shows whether a restore has lost changes of loaded spaces. */
+    public void checkForRestore() {
+        if (!cache.values().isEmpty()) {
+            lastRenewal = writer.renewLast();
+        }
+    }
+
     /**
      * Waits until all changes are stored or dropped, and refuses further ones. A loss in one space does not end the wait for the others.
      *
@@ -203,9 +214,6 @@ public final class LoadedSpaces {
      */
     public @Nullable LostChangesException storeAll() {
         try {
-            if (!settings.isClient() && !cache.values().isEmpty()) {
-                lastRenewal = writer.renewLast();
-            }
             LostChangesException first = awaitAll(); // while spaces can still be replaced, as after a failover
             awaitLastRenewal();
             awaitRecovery();
@@ -341,17 +349,7 @@ public final class LoadedSpaces {
 
         @Override
         public LoadedSpace create(String space) {
-            return new LoadedSpace(
-                    space,
-                    settings,
-                    cache,
-                    threads.callbacks,
-                    calls,
-                    diagnostics,
-                    losses,
-                    wiring,
-                    deadlines,
-                    writer::request);
+            return wiring.newSpace(space, context);
         }
 
         @Override
@@ -360,14 +358,9 @@ public final class LoadedSpaces {
             String space = loaded.name();
             Store.Head written = held.lastWritten(space);
             LogRead read = read(held, space, written);
-            /* A device gets new identities with each start, and has no clients that could confuse its generations. */
-            Generation generation = settings.isClient()
-                    ? new Generation(read.head.generation(), 0)
-                    : Generation.of(store, space, read.head);
             BooleanSupplier filling =
                     isDense(space) ? () -> loaded.fillInTurn(read) : () -> loaded.fillAsEstimated(read, admit);
-            loaded.load(held, read, generation, written != null || settings.isClient(), before, filling);
-            wiring.loaded(loaded);
+            loaded.load(held, read, written != null, before, filling);
             diagnostics.loads.increment();
         }
 

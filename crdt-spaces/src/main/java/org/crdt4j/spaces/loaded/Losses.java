@@ -14,7 +14,7 @@ import org.crdt4j.spaces.runtime.Diagnostics;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the application of dropped changes, and lets closing wait until it has heard of all. Thread-safe. */
-final class Losses {
+public final class Losses {
 
     /* The patience is chosen for the store, and may be too short for a listener that saves a file. */
     private static final Duration LEAST_WAIT = Duration.ofSeconds(10);

@@ -12,7 +12,7 @@ import org.crdt4j.replica.ListenerCalls;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the calls of listeners that no writing thread makes, and lets closing wait for the calls that are pending. Thread-safe. */
-final class PendingCalls implements Executor {
+public final class PendingCalls implements Executor {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final ThreadLocal<@Nullable PendingCalls> CALLING = new ThreadLocal<>();

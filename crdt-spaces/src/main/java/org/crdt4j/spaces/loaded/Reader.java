@@ -25,7 +25,7 @@ public final class Reader {
     private final Cache<String, LoadedSpace> cache;
     private final Writer writer;
     private final Jobs jobs;
-    final DroppedReads droppedReads;
+    private final DroppedReads droppedReads;
 
     Reader(Store store, Cache<String, LoadedSpace> cache, Writer writer, Executor readers, Diagnostics diagnostics) {
         this.store = store;
@@ -44,6 +44,11 @@ public final class Reader {
         if (cache.contains(space)) {
             jobs.request(space);
         }
+    }
+
+    /** Lets the feed report a space again, because its readers may have copied changes that were dropped. */
+    public void reportAgain(String space) {
+        droppedReads.add(space);
     }
 
     /** Takes the hint that a space has a new commit. A load that is under way may have missed it. */
@@ -138,11 +143,11 @@ public final class Reader {
         } else if (read.head.generation() != known.generation()) {
             loaded.end(Reason.DELETED);
         } else if (loaded.isUsedByOthers()) { // waiting for a long update must not use up the readers
-            ApplicationCode.run(() -> loaded.take(read, hints, store));
+            ApplicationCode.run(() -> loaded.take(read, hints));
         } else {
-            loaded.take(read, hints, store);
+            loaded.take(read, hints);
         }
-        loaded.followWithdrawals(read, store);
+        loaded.afterRead(read);
         return !loaded.isStale();
     }
 }

@@ -4,7 +4,8 @@
  *
  * <p>A {@code LoadedSpace} is a replica whose changes wait in {@code Unconfirmed} until the {@code Writer} has committed them. The {@code Reader}
  * applies those of other processes. {@code Caller} knows which spaces a thread is using, {@code Upkeep} does the work at intervals, and
- * {@code Losses} calls {@code onLost}. These rules keep confirmed changes from getting lost:
+ * {@code Losses} calls {@code onLost}. Nothing here asks whether it is on a server or a device: each role has its own subclass of
+ * {@code LoadedSpace}. These rules keep confirmed changes from getting lost:
  *
  * <ul>
  *   <li>Each change enters the log under the lock that applies it, and the head never passes what is applied.

@@ -33,15 +33,14 @@ public final class Copies {
         return stateOf(space, whole, copy -> {});
     }
 
-    /* The log is deleted afterwards, so the state is read back first. */
-    List<byte[]> stateOf(String space, LogRead whole, Consumer<Replica> compaction) {
+    /** Returns the compacted state after a log. The log is deleted afterwards, so the state is read back first. */
+    public List<byte[]> stateOf(String space, LogRead whole, Consumer<Replica> compaction) {
         List<byte[]> state;
         VersionVector version;
         /* The copy lives for a moment only, so it could never wait out a retention. */
         try (Replica copy = settings.replica(space).retention(Duration.ZERO).open()) {
-            if (settings
-                    .keepsEmptyObjects()) { // a device has to tell its server of removals, also after the database was
-                // restored
+            /* A device has to tell its server of removals, also after the database was restored. */
+            if (settings.keepsEmptyObjects()) {
                 ReplicaLog.of(copy).keepEmptyObjects(Integer.MAX_VALUE);
             }
             fill(copy, space, whole);

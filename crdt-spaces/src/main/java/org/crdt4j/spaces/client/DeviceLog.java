@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.loaded;
+package org.crdt4j.spaces.client;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,22 +23,22 @@ import org.jspecify.annotations.Nullable;
  * All messages of a space on a device, including those that are not stored yet. The unsent pushes among them are the queue of that space. The
  * caller holds the lock of the space's replica while it creates and uses an instance.
  */
-public final class DeviceLog {
+final class DeviceLog {
 
     /** Up to this size a device keeps its unsent changes as they were made, even if most of their content was overwritten. */
-    public static final long UNSENT_BYTES = 16 << 20;
+    static final long UNSENT_BYTES = 16 << 20;
 
-    private final LoadedSpace loaded;
+    private final DeviceSpace loaded;
     private final Settings settings;
     private final UnsentQueue queue;
     private final List<byte[]> messages = new ArrayList<>();
     private final List<byte[]> replacements = new ArrayList<>();
 
-    public DeviceLog(Store store, LoadedSpace loaded, Settings settings) {
+    DeviceLog(Store store, DeviceSpace loaded, Settings settings) {
         this.loaded = loaded;
         this.settings = settings;
         queue = UnsentQueue.of(loaded.replica());
-        Unconfirmed.Batch open = loaded.unconfirmed.batch(); // first, since it may be stored meanwhile
+        Unconfirmed.Batch open = loaded.unconfirmed().batch(); // first, since it may be stored meanwhile
         Store.Log log = store.read(loaded.name(), 0);
         Store.Snapshot state = log.snapshot();
         messages.addAll(state == null ? List.of() : Entries.unpack(state.data()));
@@ -53,23 +53,22 @@ public final class DeviceLog {
     }
 
     /** Includes messages that the replica is about to receive. */
-    public void expect(List<byte[]> arriving) {
+    void expect(List<byte[]> arriving) {
         messages.addAll(arriving);
     }
 
     /** Returns the messages with the replacements in their places. Those of the snapshot are included, since it may end with unsent pushes. */
-    public List<byte[]> changes() {
+    List<byte[]> changes() {
         return queue.replacing(replacements).apply(messages);
     }
 
     /** Returns what tells the changes of the user from the content around them. It can still be used after the store has deleted the space. */
-    public OwnChanges.Sources sources(List<byte[]> notes) {
+    OwnChanges.Sources sources(List<byte[]> notes) {
         return new OwnChanges.Sources(changes(), notes, settings.replica(loaded.name()));
     }
 
     /** Issues the queue again, and changes nothing; see {@link UnsentQueue#reissue}. */
-    public <R> Optional<Reissued<R>> reissue(
-            VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
+    <R> Optional<Reissued<R>> reissue(VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
         return queue.reissue(log(), confirmed, verdicts, identities);
     }
 
@@ -78,10 +77,10 @@ public final class DeviceLog {
      *
      * @param reception applies and stores the {@linkplain #expect expected} messages
      */
-    public void apply(Reissued<?> step, Runnable reception) {
+    void apply(Reissued<?> step, Runnable reception) {
         messages.addAll(step.additions());
         replacements.addAll(step.replacements());
-        long unused = loaded.unconfirmed.receive(LogRead.REPLACEMENTS, stored -> {
+        long unused = loaded.unconfirmed().receive(LogRead.REPLACEMENTS, stored -> {
             follow(step.replacements());
             stored.addAll(step.replacements());
         });

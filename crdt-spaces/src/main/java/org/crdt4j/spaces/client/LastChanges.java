@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.loaded;
+package org.crdt4j.spaces.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,11 +14,11 @@ import org.crdt4j.spaces.runtime.Diagnostics;
  * that thread may be waiting for a confirmation. So the changes are passed on whenever a confirmation needs that, and a last time when the copy
  * is closed. Thread-safe.
  */
-public final class LastChanges {
+final class LastChanges {
 
     /** Sets changes aside. Any thread may call it. */
     @FunctionalInterface
-    public interface Keeper {
+    interface Keeper {
         /**
          * Takes the changes that the store of the device lacks. The caller holds the lock of the replica.
          *
@@ -53,12 +53,12 @@ public final class LastChanges {
     }
 
     /** Returns the number of the last change of the copy. */
-    public long lastNumber() {
+    long lastNumber() {
         return unconfirmed.lastNumber();
     }
 
     /** Records that the changes up to a number are stored as work that awaits access. */
-    public void keptUpTo(long number) {
+    void keptUpTo(long number) {
         lastKept.accumulateAndGet(number, Math::max);
     }
 

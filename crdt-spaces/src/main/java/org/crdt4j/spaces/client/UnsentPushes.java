@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.snapshot;
+package org.crdt4j.spaces.client;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -9,9 +9,9 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.UnsentQueue;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
-import org.crdt4j.spaces.loaded.DeviceLog;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.snapshot.Copies;
 import org.jspecify.annotations.Nullable;
 
 /**
