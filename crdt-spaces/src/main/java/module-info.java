@@ -26,6 +26,8 @@ module org.crdt4j.spaces {
     exports org.crdt4j.spaces.socket.link to
             org.crdt4j.server,
             org.crdt4j.yjs;
+    exports org.crdt4j.spaces.memory to
+            org.crdt4j.yjs;
     exports org.crdt4j.spaces.presence to
             org.crdt4j.yjs;
 }

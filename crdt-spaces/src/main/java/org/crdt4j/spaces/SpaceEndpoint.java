@@ -149,7 +149,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             this.engine = engine;
             this.users = Objects.requireNonNull(users, "users");
             this.access = Objects.requireNonNull(access, "access");
-            maxSpaceBytes = engine.settings.memory();
+            maxSpaceBytes = engine.settings.budget().memory();
         }
 
         /* not toString(), which may have secrets */
@@ -283,8 +283,6 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
                     maxSpaces,
                     maxUserConnections,
                     maxWaitingBytes,
-                    Math.max(maxWaitingBytes, engine.settings.memory() / 2),
-                    Runtime.getRuntime().maxMemory() / 8,
                     maxSpaceBytes);
             engine.servesClients = true;
             return new SpaceEndpoint(new Hub(engine.host, rules));

@@ -18,6 +18,7 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.spaces.client.Owner;
+import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
@@ -39,7 +40,7 @@ public final class SpacesBuilder {
     private Engine.@Nullable Server server;
     private @Nullable String user;
     private Codec codec = Codec.standard();
-    private long memory = Runtime.getRuntime().maxMemory() / 4;
+    private long memory = HeapBudget.defaultMemory();
     private Duration idle = Duration.ofMinutes(5);
     private Duration lease = Duration.ofSeconds(30);
     private Duration poll = Duration.ofSeconds(1);
@@ -284,7 +285,7 @@ public final class SpacesBuilder {
                 name,
                 server != null,
                 server != null || Secrets.hasDeviceKey(given),
-                memory,
+                new HeapBudget(memory),
                 idle,
                 given.isExclusive() ? DECADE : lease,
                 poll,

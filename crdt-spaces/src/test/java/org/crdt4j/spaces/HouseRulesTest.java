@@ -29,6 +29,7 @@ final class HouseRulesTest {
     /** The packages by rank. Each may use those of a lower rank. The API package, whose key is empty, wires them. */
     private static final Map<String, Integer> RANKS = Map.ofEntries(
             Map.entry("threads", 0),
+            Map.entry("memory", 0),
             Map.entry("presence", 0),
             Map.entry("store", 1),
             Map.entry("socket", 1),

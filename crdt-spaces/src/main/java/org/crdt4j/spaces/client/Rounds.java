@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Rounds {
 
     private final Client client;
-    private final Turns turns = new Turns();
+    private final RoundLimiter turns = new RoundLimiter();
 
     Rounds(Client client) {
         this.client = client;

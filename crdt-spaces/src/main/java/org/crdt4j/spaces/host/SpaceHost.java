@@ -11,11 +11,11 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.loaded.Caller;
-import org.crdt4j.spaces.loaded.LargeCopies;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.memory.Share;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.snapshot.ClientsMark;
 import org.crdt4j.spaces.snapshot.Copies;
@@ -66,8 +66,8 @@ public final class SpaceHost implements Archive.Host {
         return classes;
     }
 
-    public LargeCopies largeCopies() {
-        return spaces.largeCopies;
+    public Share largeEncodings() {
+        return spaces.largeEncodings;
     }
 
     public Signals signals() {

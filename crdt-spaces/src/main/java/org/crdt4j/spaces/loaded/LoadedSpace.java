@@ -602,7 +602,7 @@ public abstract class LoadedSpace extends Cached {
     }
 
     private boolean isMemoryShort() {
-        return context.cache.bytes() > context.settings.memory() / 2;
+        return context.settings.budget().isShort(context.cache.bytes());
     }
 
     /* A small space gets an estimate at first, and the upkeep measures it later. */

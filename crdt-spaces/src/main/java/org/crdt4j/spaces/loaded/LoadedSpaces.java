@@ -28,6 +28,8 @@ import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.memory.HeapBudget;
+import org.crdt4j.spaces.memory.Share;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.MemoryFullException;
@@ -45,13 +47,19 @@ public final class LoadedSpaces {
     /* Closing must not wait long for a store that has confirmed everything and does not answer now. */
     private static final long LAST_RENEWAL_SECONDS = 5;
 
+    /* The load of a smaller log never waits for other loads. */
+    private static final int LARGE_LOG_BYTES = 64 << 10;
+
     private static final long RECOVERY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long LISTENERS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    public final HeapBudget budget;
     public final Cache<String, LoadedSpace> cache;
     public final Writer writer;
     public final Reader reader;
-    public final LargeCopies largeCopies;
+
+    /** Keeps large downloads from being encoded while a large snapshot is made. The heap that is enough for one may not be enough for both. */
+    public final Share largeEncodings;
 
     /** Null for the store of a device, and for a store that cannot keep deadlines. */
     public final @Nullable DeadlineMarks deadlines;
@@ -79,10 +87,11 @@ public final class LoadedSpaces {
         this.diagnostics = diagnostics;
         this.wiring = wiring;
         losses = new Losses(settings.onLost(), wiring::dropped, threads.callbacks, diagnostics);
-        largeCopies = new LargeCopies(settings.memory());
+        budget = settings.budget();
+        largeEncodings = budget.newLargeEncodings();
         calls = new PendingCalls(threads.callbacks);
         cache = new Cache<>(
-                new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),
+                new Cache.Limits(settings.idle(), Integer.MAX_VALUE, budget.memory(), settings.patience()),
                 new Loader());
         deadlines = !settings.keepsEmptyObjects() && store.keepsDeadlines() ? deadlinesOf(settings) : null;
         writer = new Writer(settings, leases, cache, deadlines, diagnostics, this::refreshSoon);
@@ -323,12 +332,12 @@ public final class LoadedSpaces {
         if (!isOverfull()) {
             return true;
         }
-        diagnostics.overfull(cache.bytes(), settings.memory());
+        diagnostics.overfull(cache.bytes(), budget.memory());
         return false;
     }
 
     private boolean isOverfull() {
-        return cache.bytes() - settings.memory() > settings.memory() / 2 && cache.size() > 1;
+        return budget.isOverfull(cache.bytes()) && cache.size() > 1;
     }
 
     /* Changes that were dropped earlier are reported to onLost only. */
@@ -340,11 +349,31 @@ public final class LoadedSpaces {
     }
 
     private final class Loader implements Cache.Source<String, LoadedSpace> {
-        private final LoadTurns turns = new LoadTurns(store, settings.memory(), settings.patience());
+        private final Share loads = budget.newLoads();
 
+        /* The cache can count a space only when its log is in the heap, so many loads at once would exhaust the heap before any of them waits for room. */
         @Override
         public Subscription awaitTurn(String space) {
-            return turns.await(space);
+            /* A load that meets no other takes the whole share, and so need not ask the store for its size. */
+            long bytes = loads.tryTakeInTurn(loads.capacity()) ? loads.capacity() : awaitPart(space);
+            return () -> loads.release(bytes);
+        }
+
+        /* Returns the bytes that it has taken. */
+        private long awaitPart(String space) {
+            long size = store.size(space);
+            long bytes = size < LARGE_LOG_BYTES ? 0 : Math.min(size, loads.capacity());
+            try {
+                if (loads.take(bytes, settings.patience())) {
+                    return bytes;
+                }
+            } catch (InterruptedException interruption) {
+                Thread.currentThread().interrupt();
+                throw new StoreException("interrupted before space '" + space + "' was loaded", interruption);
+            }
+            throw new StoreException(
+                    "space '" + space + "' has waited " + settings.patience() + " for the loads of other large spaces",
+                    null);
         }
 
         @Override
@@ -392,8 +421,8 @@ public final class LoadedSpaces {
             Throwable cause = diagnostics.writeFailure();
             return cause != null
                     ? new StoreException("the memory is full of changes that the store has not confirmed", cause)
-                    : new MemoryFullException("the spaces that are in use or have listeners fill the "
-                            + settings.memory() + " bytes of memory: close listeners, or allow more with memory(...)");
+                    : new MemoryFullException("the spaces that are in use or have listeners fill the " + budget.memory()
+                            + " bytes of memory: close listeners, or allow more with memory(...)");
         }
 
         @Override

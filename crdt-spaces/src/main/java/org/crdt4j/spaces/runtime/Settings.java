@@ -13,6 +13,7 @@ import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.spaces.LostChangesException;
+import org.crdt4j.spaces.memory.HeapBudget;
 import org.jspecify.annotations.Nullable;
 
 /** The options of open spaces. */
@@ -20,7 +21,7 @@ public record Settings(
         String name,
         boolean isClient,
         boolean keepsEmptyObjects,
-        long memory,
+        HeapBudget budget,
         Duration idle,
         Duration lease,
         Duration poll,

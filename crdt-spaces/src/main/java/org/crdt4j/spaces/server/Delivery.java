@@ -15,8 +15,8 @@ import org.crdt4j.spaces.protocol.Changes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets the changes for one request within the budget of the server. Small ones are sent at once. Medium and large ones have separate {@link
- * Turns}, so that one new photo does not wait for the first downloads of other devices. The queue of the session owns it.
+ * Gets the changes for one request within the budget of the server. Small ones are sent at once. Medium and large ones each have a {@link
+ * DownloadQueue}, so that one new photo does not wait for the first downloads of other devices. The queue of the session owns it.
  */
 final class Delivery {
 
@@ -35,8 +35,8 @@ final class Delivery {
     private final Runnable wake;
     private List<Block.Key> held;
 
-    private @Nullable Turns turns;
-    private Turns.@Nullable Turn turn;
+    private @Nullable DownloadQueue queue;
+    private DownloadQueue.@Nullable Turn turn;
     private long endsAt = Long.MAX_VALUE;
     private boolean isEncodingLarge;
 
@@ -74,7 +74,7 @@ final class Delivery {
                 loaded.name(), loaded.generation(), has, loaded.replica().version(), isInBlocks);
         key = wanted;
         if (!has.covers(wanted.to())) {
-            for (Turns each : List.of(hub.largeDownloads, hub.mediumDownloads)) {
+            for (DownloadQueue each : List.of(hub.largeDownloads, hub.mediumDownloads)) {
                 Content made = each.find(wanted);
                 if (made != null) {
                     shared = enter(each, wanted, made.bytes) ? made : null;
@@ -106,7 +106,7 @@ final class Delivery {
         if (!enter(hub.largeDownloads, wanted, Math.max(bytes, loaded.heapBytes()))) {
             return false;
         }
-        isEncodingLarge = isEncodingLarge || hub.spaces.largeCopies().tryToBeginDownload(wake);
+        isEncodingLarge = isEncodingLarge || hub.spaces.largeEncodings().tryTakeInTurn(1, wake);
         return isEncodingLarge;
     }
 
@@ -114,17 +114,17 @@ final class Delivery {
     void endAttempt() {
         if (isEncodingLarge) {
             isEncodingLarge = false;
-            hub.spaces.largeCopies().endDownload();
+            hub.spaces.largeEncodings().release(1);
         }
     }
 
-    private boolean enter(Turns wanted, Content.Key content, long bytes) {
-        Turns.Turn own = turn;
-        if (own == null || turns != wanted) {
+    private boolean enter(DownloadQueue wanted, Content.Key content, long bytes) {
+        DownloadQueue.Turn own = turn;
+        if (own == null || queue != wanted) {
             end();
-            own = new Turns.Turn(session, wake, content);
+            own = new DownloadQueue.Turn(session, wake, content);
             turn = own;
-            turns = wanted;
+            queue = wanted;
         }
         return wanted.enter(own, content, bytes);
     }
@@ -132,13 +132,13 @@ final class Delivery {
     /** Returns the changes that were found. It needs no lock. */
     Changes changes(ReplicaLog log) {
         Changes changes;
-        if (turns == null || turn == null) {
+        if (queue == null || turn == null) {
             changes = Changes.of(List.copyOf(messages));
         } else {
             Content.Key found = Objects.requireNonNull(key);
-            Content made = shared == null ? turns.find(found) : shared;
+            Content made = shared == null ? queue.find(found) : shared;
             made = made == null ? Content.of(found, messages, log) : made;
-            changes = turns.publish(turn, made).changesFor(held);
+            changes = queue.publish(turn, made).changesFor(held);
             endsAt = hub.now() + TURN_TICKS + (isInBlocks ? 0 : changes.left() / LEAST_BYTES_OF_A_TICK);
         }
         messages.clear();
@@ -154,15 +154,15 @@ final class Delivery {
 
     /** Whether it has had its time, and others are waiting. */
     boolean isOverdue() {
-        return turns != null && turns.isFull() && hub.now() >= endsAt;
+        return queue != null && queue.isFull() && hub.now() >= endsAt;
     }
 
     /** Gives up its turn, if it has one. */
     void end() {
-        if (turns != null && turn != null) {
-            turns.leave(turn);
+        if (queue != null && turn != null) {
+            queue.leave(turn);
         }
-        turns = null;
+        queue = null;
         turn = null;
     }
 }

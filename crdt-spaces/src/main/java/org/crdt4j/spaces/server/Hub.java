@@ -16,6 +16,7 @@ import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.protocol.Input;
@@ -51,8 +52,8 @@ public final class Hub implements SocketEndpoint {
     final Rooms rooms = new Rooms(this);
     final Refusals refusals = new Refusals(this::now);
 
-    final Turns mediumDownloads;
-    final Turns largeDownloads;
+    final DownloadQueue mediumDownloads;
+    final DownloadQueue largeDownloads;
 
     /** An estimate of the heap of all watches. */
     final AtomicLong watchBytes = new AtomicLong();
@@ -76,9 +77,10 @@ public final class Hub implements SocketEndpoint {
     public Hub(SpaceHost spaces, Rules rules) {
         this.spaces = spaces;
         this.rules = rules;
-        long quarter = rules.maxTotalWaitingBytes() / 4;
-        mediumDownloads = new Turns(quarter, rules.maxWaitingBytes());
-        largeDownloads = new Turns(3 * quarter, rules.maxWaitingBytes());
+        HeapBudget budget = spaces.settings().budget();
+        long ofAConnection = rules.maxWaitingBytes();
+        mediumDownloads = new DownloadQueue(budget.mediumDownloads(ofAConnection), ofAConnection);
+        largeDownloads = new DownloadQueue(budget.largeDownloads(ofAConnection), ofAConnection);
         signer = new VersionSigner(spaces.store());
         pollSoon = SerialQueue.on(spaces.threads().connections).coalescing(this::poll);
         news = spaces.store().listen(new News());

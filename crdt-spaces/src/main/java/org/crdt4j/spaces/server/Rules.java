@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param clock the time that clients are told
  * @param pollTicks how often the store is asked for changes of the watched spaces
  * @param recheckTicks how often tokens and access are checked without a cause
- * @param maxTotalWaitingBytes of the downloads that are in memory for all connections
- * @param maxTotalWatchBytes of the heap, for the watches of all connections
  */
 public record Rules(
         Authenticator<User> users,
@@ -31,8 +29,6 @@ public record Rules(
         int maxSpaces,
         int maxUserConnections,
         long maxWaitingBytes,
-        long maxTotalWaitingBytes,
-        long maxTotalWatchBytes,
         long maxSpaceBytes) {
 
     /** The ticks of an endpoint in a second. */

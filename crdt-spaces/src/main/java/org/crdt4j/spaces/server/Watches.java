@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.store.Store;
@@ -48,7 +49,7 @@ final class Watches {
 
     private boolean hasRoom() {
         return all.size() - EMPTY_SPACES < hub.rules.maxSpaces()
-                && (all.size() < FREE_SPACES || hub.watchBytes.get() < hub.rules.maxTotalWatchBytes());
+                && (all.size() < FREE_SPACES || hub.watchBytes.get() < HeapBudget.watches());
     }
 
     /** Records whether a space has content. Returns false if it has, and the session has reached its limit of such spaces. */

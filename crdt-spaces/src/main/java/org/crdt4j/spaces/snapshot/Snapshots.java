@@ -8,7 +8,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Takeovers;
@@ -72,11 +71,13 @@ public final class Snapshots {
         boolean isRequired = required.remove(space);
         forget(space);
         LoadedSpace loaded = spaces.cache.peek(space);
-        Subscription turn = spaces.largeCopies.beginSnapshot(loaded == null ? store.size(space) : loaded.logBytes());
+        boolean isLarge = spaces.budget.isLargeSnapshot(loaded == null ? store.size(space) : loaded.logBytes());
+        long bytes = isLarge ? spaces.largeEncodings.capacity() : 0;
+        spaces.largeEncodings.take(bytes);
         try {
             make(space, loaded, isRequired);
         } finally {
-            turn.close();
+            spaces.largeEncodings.release(bytes);
         }
     }
 

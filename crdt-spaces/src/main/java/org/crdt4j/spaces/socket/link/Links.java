@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.threads.Workers;
 
@@ -66,12 +67,9 @@ public final class Links implements AutoCloseable {
         this.bytesForWriters = incompleteBytes / 2;
     }
 
-    /** Starts the timer of an endpoint. Messages that have arrived in part may take a quarter of the heap. */
+    /** Starts the timer of an endpoint. */
     public static Links start(SocketEndpoint endpoint) {
-        Links links = new Links(
-                endpoint,
-                new Workers(THREAD_NAME, THREADS),
-                Runtime.getRuntime().maxMemory() / 4);
+        Links links = new Links(endpoint, new Workers(THREAD_NAME, THREADS), HeapBudget.incompleteMessages());
         long millis = 1000 / TICKS_A_SECOND;
         var unused = links.timer.scheduleWithFixedDelay(links::tick, millis, millis, TimeUnit.MILLISECONDS);
         return links;

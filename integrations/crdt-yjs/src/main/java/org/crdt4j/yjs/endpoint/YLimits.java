@@ -2,6 +2,7 @@
 package org.crdt4j.yjs.endpoint;
 
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.yjs.UpdateSize;
 import org.crdt4j.yjs.YDocument;
 
@@ -9,8 +10,7 @@ import org.crdt4j.yjs.YDocument;
 public final class YLimits {
 
     private static final int LARGEST_DOCUMENT = 1 << 30;
-    private static final YLimits DEFAULTS =
-            new YLimits(16 << 20, 0, 60_000, 100, Runtime.getRuntime().maxMemory() / 4);
+    private static final YLimits DEFAULTS = new YLimits(16 << 20, 0, 60_000, 100, HeapBudget.defaultEditorsLimit());
 
     private final int documentBytes;
 

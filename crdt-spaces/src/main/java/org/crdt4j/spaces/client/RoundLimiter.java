@@ -11,7 +11,7 @@ import org.crdt4j.spaces.protocol.Frame;
  * Limits the spaces that are in a round, so that a device with thousands of them does not load them all and keep their uploads in memory.
  * Spaces get their turns in the order in which they ask. Thread-safe.
  */
-final class Turns {
+final class RoundLimiter {
 
     @GuardedBy("this")
     private final Set<Track> holders = new HashSet<>();

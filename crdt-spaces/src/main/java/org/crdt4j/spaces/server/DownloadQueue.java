@@ -7,21 +7,22 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import org.crdt4j.spaces.memory.HeapBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves downloads in turn, so that they stay within a budget of memory. Thread-safe; no other lock is taken under its monitor.
+ * Serves downloads in turn, so that they stay within their share of the {@link HeapBudget}. Thread-safe; no other lock is taken under its monitor.
  *
  * <p>Two things are counted: the contents that are being made or sent, and what the sockets of their connections may have queued. A download
  * begins while each is below its limit, so a single one may be of any size. One whose content is in memory already only needs room for its
  * socket.
  */
-final class Turns {
+final class DownloadQueue {
 
     /* so that one connection with many spaces leaves room for the others */
     private static final int TURNS_OF_A_CONNECTION = 2;
 
-    /** One download, from its first wish until it is sent or given up. The monitor of its {@link Turns} guards it. */
+    /** One download, from its first wish until it is sent or given up. The monitor of its {@link DownloadQueue} guards it. */
     static final class Turn {
         private final Object connection;
         private final Runnable wake;
@@ -84,14 +85,14 @@ final class Turns {
     private volatile boolean isFull;
     private volatile Content.@Nullable Key lastWanted;
 
-    /** Creates turns whose contents have a budget. The sockets get half as much again. */
-    Turns(long budget, long mostBytesOfAConnection) {
-        mostContentBytes = budget;
-        mostSocketBytes = budget / 2;
+    /** Creates a queue whose contents may take some bytes. */
+    DownloadQueue(long share, long mostBytesOfAConnection) {
+        mostContentBytes = share;
+        mostSocketBytes = HeapBudget.socketsOf(share);
         this.mostBytesOfAConnection = mostBytesOfAConnection;
     }
 
-    /** Whether a download is waiting for the budget. */
+    /** Whether a download is waiting for room in the share. */
     boolean isFull() {
         return isFull;
     }
