@@ -46,20 +46,14 @@ public record Setup(
 
     /** Returns these settings for a release that lacks {@code forgetAfter}. */
     public Setup withoutForgetting() {
-        return new Setup(
-                seed,
-                folder,
-                lease,
-                unloadAfter,
-                keepsHistory,
-                usesPgBouncer,
-                reclaimsRights,
-                hasRules,
-                expires,
-                false);
+        return parse(arguments(false));
     }
 
     public List<String> toArguments() {
+        return arguments(forgets);
+    }
+
+    private List<String> arguments(boolean withForgetting) {
         return Stream.<Object>of(
                         seed,
                         folder,
@@ -70,7 +64,7 @@ public record Setup(
                         reclaimsRights,
                         hasRules,
                         expires,
-                        forgets)
+                        withForgetting)
                 .map(String::valueOf)
                 .toList();
     }
