@@ -17,7 +17,14 @@ import org.crdt4j.internal.BinarySearch;
 import org.crdt4j.tree.Forest.Step;
 import org.jspecify.annotations.Nullable;
 
-/** The operations in order, and the forest that results from them. */
+/**
+ * The operations in order, and the forest that results from them.
+ *
+ * <p>An operation has first <i>arrived</i>, is then <i>applied</i> as a step that can be undone, and is <i>truncated</i> when no earlier one can
+ * arrive. For example, x and y are at the top, and this replica has moved x below y at time 2. Then a move of y below x arrives with time 1. The log
+ * undoes the step of time 2, applies the arrived move, and tries the undone one again. That would now create a cycle, so it stays in the log without
+ * an effect. The other replica gets the same tree, because it applies the same operations in the same order.
+ */
 final class MoveLog<N, V> {
 
     /* The forest has the effect of all steps, in their order. Arrived operations are not applied until the next query. Then the steps after

@@ -19,7 +19,22 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaState;
 
-/** Decides who the replicas are, which of them are left out, and what all have. Guarded by the replica's lock. */
+/**
+ * Decides who the replicas are, which of them are left out, and what all have. Guarded by the replica's lock.
+ *
+ * <p>An event is causally stable when every replica has it. Each known replica is in one of three states:
+ *
+ * <pre>
+ * state      the replica                                            its version limits
+ * active     is expected to report                                  both versions of the Horizon
+ * left out   is absent, retired, or silent beyond the patience      only the events that all have seen
+ * ended      has ended without events, or handed its identity over  nothing
+ * </pre>
+ *
+ * <p>For example, replica A has A:5 and B:2, and B reports that it has A:3 and B:4. That report waits until B:3 and B:4 have arrived, since they may
+ * be concurrent with A:3, and may need what a compaction would drop. If the only other replica, C, has reported A:5 and B:2, the stable version is
+ * then the minimum of the three: A:3 and B:2.
+ */
 final class Census {
 
     private static final int MAX_WAITING_REPORTS = 2;

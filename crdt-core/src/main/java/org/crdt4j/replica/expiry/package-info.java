@@ -5,6 +5,10 @@
  * <p>{@code Expiry} is the entry point. {@code Leases} drives the expiring maps, {@code NestedLeases} those inside other maps, and a {@code
  * Lifetime} the objects of one prefix.
  *
+ * <p>For example, a set with a time to live has x from event A:1. Replica A deletes it on time, and notes that the object had the clock A:1.
+ * Meanwhile B adds y. When the deletion arrives, B finds that the note does not cover its own change. So it copies x from its earlier state in a new
+ * event, and both replicas end with x and y. If C has made such a change too, B and C each copy x, and all replicas keep the same copy.
+ *
  * <p>Invariants:
  *
  * <ul>

@@ -13,6 +13,16 @@
  *       {@code UnconfirmedEvents}, {@code Renaming} moves them to a new identity. Any other fork is refused.
  * </ul>
  *
+ * <p>An event of a replica with a storage is <i>unconfirmed</i> at first. It is <i>confirmed</i> when a peer has it or is about to get it, and is
+ * <i>moved</i> if a peer has another event under its number. For example, a backup of replica A ends with A:5, and its peers have A:6 to A:9:
+ *
+ * <ol>
+ *   <li>The backup is restored and opened, and the application makes two events. They are A:6 and A:7, with the tag of this opening.
+ *   <li>The digest of a peer has A:9. A digest has no stamp, so the replica requests an answer, which has one.
+ *   <li>The stamp of the answer has another tag for A:6, which proves the fork. The two events move to a new identity with their numbers.
+ *   <li>Identity A now ends with A:5 here, so A:6 to A:9 of the peer are new. Both replicas end with all six events.
+ * </ol>
+ *
  * <p>Invariants:
  *
  * <ul>

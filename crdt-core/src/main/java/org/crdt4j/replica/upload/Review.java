@@ -23,6 +23,20 @@ import org.jspecify.annotations.Nullable;
  * <p>The rule is first asked about the upload as a whole. If it refuses that, it is asked about each push in turn, on top of those that it has
  * accepted. A push that depends on refused ones is shown together with them, since it may correct them. If it does not, it is shown as its
  * device will issue it without them.
+ *
+ * <p>So a push is accepted, or belongs to a <i>group</i>: a refused push with the later ones that depend on it. A correction accepts its whole
+ * group. For example, a rule refuses negative prices:
+ *
+ * <pre>
+ * push                  the rule is shown   verdict    groups afterwards
+ * all four              A:1 to A:4          refused
+ * A:1 price of x = -1   A:1                 refused    {A:1}
+ * A:2 price of x = 5    A:1 with A:2        accepted   none
+ * A:3 price of y = -2   A:3                 refused    {A:3}
+ * A:4 price of z = 7    A:4                 accepted   {A:3}
+ * </pre>
+ *
+ * <p>The review names A:3, and nothing is applied. The device sets A:3 aside, and uploads the rest again.
  */
 public final class Review {
 

@@ -29,6 +29,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Values that are loaded on first use, and unloaded when they are idle or others need their room. Thread-safe.
  *
+ * <p>The value of a key is in one of these states:
+ *
+ * <pre>
+ * state     meaning                                              next
+ * absent    it takes no memory                                   loading, on the first use
+ * loading   the source fills it; other users of the key wait     loaded; absent if that fails or there is no room
+ * loaded    it can be used without a lock                        absent when it is idle or its room is needed; stale
+ * stale     it takes no new users                                the next use loads a replacement, which takes its room
+ * </pre>
+ *
+ * <p>Only a value without users, pins and unconfirmed changes is unloaded. The candidates are visited in a circle, and one that was used since its
+ * last visit is spared once (the clock algorithm). For example, the cache is full with A, B and C, and A was used again. The load of D spares A, and
+ * unloads B. If all three are in use, that load waits, and fails when the patience is over.
+ *
  * @param <K> the key
  * @param <V> the value
  */

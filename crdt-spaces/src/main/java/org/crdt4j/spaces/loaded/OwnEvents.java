@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each read is checked for events of the identity that this copy has not stored. They show that the first read lagged, or that another
  * process has taken the identity. Such a read is never applied, since it would overwrite the changes that {@code onLost} has to get.
+ *
+ * <p>So a space first {@linkplain #needsHead needs the head}, then {@linkplain #waitsForRead waits for a read}, and then {@linkplain #mayBeStored
+ * may be stored}. For example, a process takes over identity P. Its first read ends at position 10 with P:5, and the application makes P:6. The
+ * empty commit shows that the log ends at 12. If entries 11 and 12 are those of other identities, they are applied, and P:6 is stored. If they have
+ * the P:6 of the previous holder, the space is loaded again, and {@code onLost} gets the change of the application.
  */
 final class OwnEvents {
 

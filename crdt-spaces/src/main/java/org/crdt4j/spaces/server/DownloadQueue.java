@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Two things are counted: the contents that are being made or sent, and what the sockets of their connections may have queued. A download
  * begins while each is below its limit, so a single one may be of any size. One whose content is in memory already only needs room for its
  * socket.
+ *
+ * <p>A turn is first waiting, then admitted with an estimate of its size, and then published with its content, until it leaves. For example, the
+ * contents may take 10 MiB, and A, B and C ask in this order. A wants 12 MiB, and begins because nothing is counted yet. B wants the same content,
+ * and waits until A has published it. It then shares that copy. C wants another content, and waits until both have left.
  */
 final class DownloadQueue {
 
