@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.crdt4j.platform.Clocks;
+import org.crdt4j.spaces.server.EndpointSettings;
 import org.crdt4j.spaces.server.Hub;
-import org.crdt4j.spaces.server.Rules;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
@@ -256,7 +256,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         }
 
         private static long ticks(Duration time) {
-            return Math.max(1, time.toMillis() * Rules.TICKS_A_SECOND / 1_000);
+            return Math.max(1, time.toMillis() * EndpointSettings.TICKS_A_SECOND / 1_000);
         }
 
         /**
@@ -268,9 +268,9 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             Function<? super U, String> name = names;
             Function<? super U, ? extends Collection<String>> list = lists;
             List<UploadRule<? super U>> checks = List.copyOf(uploadRules);
-            Rules rules = new Rules(
+            EndpointSettings rules = new EndpointSettings(
                     (token, handshake) -> users.authenticate(token, handshake)
-                            .map(user -> new Rules.User(
+                            .map(user -> new EndpointSettings.User(
                                     Store.checkName(name.apply(user)),
                                     space -> access.apply(user, space),
                                     list == null ? null : () -> list.apply(user),

@@ -47,7 +47,7 @@ public final class Compactor {
     private final ReplicaState state;
     private final Clock time;
     private final BooleanSupplier mayBeForked;
-    private final Census census;
+    private final StabilityTracker tracker;
     private final ReportSchedule schedule;
     private final Watermarks watermarks;
     private final Passes passes;
@@ -82,7 +82,7 @@ public final class Compactor {
         this.mayBeForked = mayBeForked;
         startedAt = now();
         passedAt = startedAt;
-        census = new Census(state, patience, handedOver, startedAt);
+        tracker = new StabilityTracker(state, patience, handedOver, startedAt);
         schedule = new ReportSchedule(patience, startedAt);
         watermarks = new Watermarks(state, updates);
         passes = new Passes(state, watermarks);
@@ -111,13 +111,13 @@ public final class Compactor {
     }
 
     private void noteReport(int bytes) {
-        schedule.made(now(), bytes, state.received().shortVersion(), census.lagging());
+        schedule.made(now(), bytes, state.received().shortVersion(), tracker.lagging());
     }
 
     private Optional<byte[]> report(boolean asks) {
         watermarks.publish();
         try {
-            var members = census.report(now(), schedule.period());
+            var members = tracker.report(now(), schedule.period());
             return Optional.of(
                     state.codec().encode(MessageFormat.INSTANCE, new Message.Progress(state.id(), members, asks)));
         } catch (LimitExceededException tooManyMembers) {
@@ -130,19 +130,19 @@ public final class Compactor {
         if (mayBeForked.getAsBoolean()) {
             return Reactions.NOTHING;
         }
-        census.count(now());
-        census.receive(report, now());
+        tracker.count(now());
+        tracker.receive(report, now());
         return Reactions.replying(report.asks() ? report(false).stream().toList() : List.of());
     }
 
     /** Records a replica of this release. */
     public void notice(ReplicaId peer) {
-        census.notice(peer, now());
+        tracker.notice(peer, now());
     }
 
     /** Records that a replica of 0.1.0 or 0.2.0 is running. Nothing is compacted meanwhile. */
     public void heardOlder(ReplicaId peer) {
-        census.heardOlder(peer, now());
+        tracker.heardOlder(peer, now());
     }
 
     /** Like {@link #heardOlder}, for a peer whose identity is not known. */
@@ -153,12 +153,12 @@ public final class Compactor {
 
     /** Records that a replica has ended in order. */
     public void left(ReplicaId peer) {
-        census.left(peer, now());
+        tracker.left(peer, now());
     }
 
     /** Records that a replica was retired. */
     public void absent(ReplicaId peer) {
-        census.end(peer, Member.Presence.ABSENT, now());
+        tracker.end(peer, Member.Presence.ABSENT, now());
     }
 
     /** Records that the storage is a copy of that of another identity, and how to retire that if it stays silent. */
@@ -168,7 +168,7 @@ public final class Compactor {
 
     /** Returns the replicas that hold up compaction, and for how long they have been silent. */
     public Map<ReplicaId, Duration> awaited() {
-        return census.awaited(now(), REPORTS_UNTIL_AWAITED * schedule.idle());
+        return tracker.awaited(now(), REPORTS_UNTIL_AWAITED * schedule.idle());
     }
 
     public void raiseWatermark(String prefix, long millis) {
@@ -187,11 +187,11 @@ public final class Compactor {
                 return false;
             }
             passedAt = now;
-            census.count(now);
-            if (original != null && original.decide(state, census.members(), now)) {
+            tracker.count(now);
+            if (original != null && original.decide(state, tracker.members(), now)) {
                 original = null;
             }
-            if (!begin(!census.isAlone() || now - startedAt >= ALONE_MILLIS)) {
+            if (!begin(!tracker.isAlone() || now - startedAt >= ALONE_MILLIS)) {
                 return false;
             }
         }
@@ -208,7 +208,7 @@ public final class Compactor {
             return true;
         }
         passedAt = now();
-        census.count(passedAt);
+        tracker.count(passedAt);
         return begin(true);
     }
 
@@ -219,7 +219,7 @@ public final class Compactor {
         if (arePeersKnown) {
             watermarks.publish();
             watermarks.forgetDropped();
-            passes.start(census.horizon());
+            passes.start(tracker.horizon());
         }
         beginToForget();
         return isRunning();
@@ -227,12 +227,12 @@ public final class Compactor {
 
     /* A replica of 0.1.0 or 0.2.0 does not cope with being behind. */
     private void beginToForget() {
-        if (forgetting != null && !census.hasOlder()) {
+        if (forgetting != null && !tracker.hasOlder()) {
             boolean writes = forgetting.isTurnToWrite(
                     now(),
                     () -> hasWritten.getAsBoolean()
-                            || (census.isAlone() && state.identity().lastEvent() > 0));
-            forgetting.start(census.horizon(), writes ? Events.REMOVALS_AND_MILESTONE : Events.NONE);
+                            || (tracker.isAlone() && state.identity().lastEvent() > 0));
+            forgetting.start(tracker.horizon(), writes ? Events.REMOVALS_AND_MILESTONE : Events.NONE);
         }
     }
 
@@ -241,7 +241,7 @@ public final class Compactor {
         if (passes.isRunning()) {
             passes.advance();
         } else if (forgetting != null) {
-            forgetting.advance(now(), census::horizon);
+            forgetting.advance(now(), tracker::horizon);
         }
         return isRunning();
     }
@@ -274,8 +274,8 @@ public final class Compactor {
             }
             stable = stable.meet(state.received().complete(version));
         }
-        Stability stability = census.horizon(stable, now()).stability().withWatermark(HybridTimestamp.MAX);
-        compact(census.hasOlder() ? stability.withOlderReplicas() : stability);
+        Stability stability = tracker.horizon(stable, now()).stability().withWatermark(HybridTimestamp.MAX);
+        compact(tracker.hasOlder() ? stability.withOlderReplicas() : stability);
         return true;
     }
 

@@ -6,7 +6,7 @@
  *
  * <ul>
  *   <li>{@code Compactor} exchanges reports with peers and starts the passes; {@code Automation} creates it and gives it the messages.
- *   <li>{@code Census} decides from its {@code Members} what all replicas have. {@code ReportSchedule} paces the reports.
+ *   <li>{@code StabilityTracker} decides from its {@code Members} what all replicas have. {@code ReportSchedule} paces the reports.
  *   <li>A {@code Pass} lets the objects drop their metadata, in portions. Each type implements that in {@code Crdt.compact}.
  *   <li>{@code Passes} is the default compaction. {@code Watermarks} knows below which time no write will come.
  *   <li>{@code Forgetting} drops traces by their age, which it knows from the milestones on the {@code Timeline}. {@code LateChanges} tells

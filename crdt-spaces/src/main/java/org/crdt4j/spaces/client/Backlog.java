@@ -53,7 +53,7 @@ final class Backlog {
         version = loaded.replica().version();
         confirmed = track.cursor.signed().version().join(server);
         dropped = InitialContent.of(loaded.replica()).withdrawnUnsent(confirmed);
-        held = new ArrayList<>(track.client.shelf.inSpace(track.space));
+        held = new ArrayList<>(track.client.setAsideStore.inSpace(track.space));
         held.removeIf(work -> !version.covers(work.end()) || confirmed.covers(work.lastEvent()));
         held.removeAll(held.stream()
                 .filter(work -> work.isDiscarded() && isEmptied(work))

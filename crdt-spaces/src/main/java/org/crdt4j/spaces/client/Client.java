@@ -37,7 +37,7 @@ public final class Client {
     final Tracks tracks = new Tracks(this);
     final Rounds rounds = new Rounds(this);
     final Presences presences = new Presences(this);
-    final Shelf shelf = new Shelf(this);
+    final SetAsideStore setAsideStore = new SetAsideStore(this);
     final OtherPrograms otherPrograms;
     final Overview overview;
     final MySpaces mySpaces;
@@ -66,9 +66,9 @@ public final class Client {
 
     /** Reads the cursors, and begins to connect. */
     void start() {
-        shelf.read();
+        setAsideStore.read();
         tracks.load();
-        shelf.announce();
+        setAsideStore.announce();
         mySpaces.load();
         reconnect();
     }

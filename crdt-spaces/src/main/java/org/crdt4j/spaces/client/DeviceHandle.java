@@ -43,7 +43,7 @@ final class DeviceHandle implements DeviceSync {
 
     @Override
     public List<SetAsideWork> setAside() {
-        return client.shelf.list();
+        return client.setAsideStore.list();
     }
 
     @Override

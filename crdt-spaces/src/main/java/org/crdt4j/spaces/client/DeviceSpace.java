@@ -234,7 +234,9 @@ final class DeviceSpace extends LoadedSpace {
             /* Another program that deletes a space from the device notes in the store whether it was revoked. */
             boolean isRevoked = reason == Reason.DELETED
                     && !hasEnded()
-                    && client.shelf.revokedAt(name(), generation().number()).isPresent();
+                    && client.setAsideStore
+                            .revokedAt(name(), generation().number())
+                            .isPresent();
             return super.lossOf(isRevoked ? Reason.REVOKED : reason);
         }
         if (reason == Reason.DELETED) {
@@ -259,7 +261,7 @@ final class DeviceSpace extends LoadedSpace {
             return drop.keeper;
         }
         return (copy, passedOn) -> isDeleted() && !unconfirmed.isEmpty()
-                ? Departure.deletedByAnother(
+                ? SpaceDeletion.deletedByAnother(
                         client,
                         name(),
                         generation().number(),

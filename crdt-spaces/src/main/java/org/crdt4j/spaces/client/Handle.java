@@ -77,7 +77,7 @@ final class Handle implements SpaceSync {
         CompletableFuture<Void> sent = confirm(() -> {});
         CompletableFuture<Void> future = new CompletableFuture<>();
         var unused = sent.whenComplete((done, failure) -> {
-            SyncReason heldBack = track.heldBack.reason(client.shelf.of(space));
+            SyncReason heldBack = track.heldBack.reason(client.setAsideStore.of(space));
             if (failure != null) {
                 future.completeExceptionally(failure);
             } else if (heldBack != null) {
@@ -96,7 +96,9 @@ final class Handle implements SpaceSync {
             return failure instanceof LostChangesException loss
                     && (loss.reason() == LostChangesException.Reason.REVOKED
                             || (loss.reason() == LostChangesException.Reason.DELETED
-                                    && client.shelf.revokedAt(space, generation).isPresent()));
+                                    && client.setAsideStore
+                                            .revokedAt(space, generation)
+                                            .isPresent()));
         } catch (RuntimeException unreadable) { // the future has to fail all the same
             return false;
         }
@@ -110,7 +112,7 @@ final class Handle implements SpaceSync {
 
     @Override
     public List<SetAsideWork> setAside() {
-        return client.shelf.list().stream()
+        return client.setAsideStore.list().stream()
                 .filter(work -> work.space().equals(space))
                 .toList();
     }

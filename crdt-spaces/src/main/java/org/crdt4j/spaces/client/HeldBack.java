@@ -127,12 +127,12 @@ final class HeldBack {
 
     /** Gives held-back work the reason that is in its way now. Returns whether some of it had another kind of reason. */
     static boolean explain(Track track, Set<ReplicaId> identities, SyncReason reason) {
-        Shelf shelf = track.client.shelf;
-        List<Work> outdated = shelf.heldBack(track.space).stream()
+        SetAsideStore setAsideStore = track.client.setAsideStore;
+        List<Work> outdated = setAsideStore.heldBack(track.space).stream()
                 .filter(work ->
                         identities.contains(work.identity()) && work.reason().kind() != reason.kind())
                 .toList();
-        outdated.forEach(work -> shelf.describe(work.heldBackFor(reason)));
+        outdated.forEach(work -> setAsideStore.describe(work.heldBackFor(reason)));
         return !outdated.isEmpty();
     }
 
@@ -148,8 +148,8 @@ final class HeldBack {
     /** Forgets what a server has got, and gives up work whose entries are not in the space. The device must have stored the answer. */
     void answered(Track track, VersionVector server) {
         forgetContentIn(server);
-        Shelf shelf = track.client.shelf;
-        shelf.discard(shelf.inSpace(track.space).stream()
+        SetAsideStore setAsideStore = track.client.setAsideStore;
+        setAsideStore.discard(setAsideStore.inSpace(track.space).stream()
                 .filter(work -> server.covers(work.lastEvent()))
                 .toList());
     }
@@ -157,16 +157,16 @@ final class HeldBack {
     /** Gives up the work whose entries have left the device with their space. Revoked work may bring them back. */
     static void giveUpMissing(Backlog backlog) {
         Client client = backlog.track.client;
-        for (Work work : client.shelf.inSpace(backlog.track.space)) {
+        for (Work work : client.setAsideStore.inSpace(backlog.track.space)) {
             if (backlog.version.covers(work.end())
-                    || client.shelf.awaitsAccess(work.space())
+                    || client.setAsideStore.awaitsAccess(work.space())
                     || LastStep.isRecent(work.time(), client.device)) {
                 continue;
             }
             if (work.isDiscarded()) {
-                client.shelf.discard(List.of(work));
+                client.setAsideStore.discard(List.of(work));
             } else {
-                client.shelf.giveUp(work, Reasons.CANNOT_RETURN);
+                client.setAsideStore.giveUp(work, Reasons.CANNOT_RETURN);
             }
         }
     }
@@ -184,7 +184,7 @@ final class HeldBack {
 
     /** Starts the pause after which all is tried again, unless it is running. Each pause is longer than the one before. */
     void schedule(Client client, Track track) {
-        if (reason(client.shelf.of(track.space)) == null) {
+        if (reason(client.setAsideStore.of(track.space)) == null) {
             pauses = 0;
         } else if (!isPausing) {
             isPausing = true;

@@ -12,7 +12,7 @@ import org.crdt4j.spaces.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mark of the last {@link Step} in a space. It is written before the log shows that step, so that two programs on one store never move the
+ * The mark of the last {@link ReissueStep} in a space. It is written before the log shows that step, so that two programs on one store never move the
  * same entries to two identities.
  *
  * @param emptied the events of the entries that have left their places

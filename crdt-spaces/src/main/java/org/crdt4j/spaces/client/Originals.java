@@ -27,7 +27,7 @@ import org.crdt4j.spaces.sync.SyncReason;
  *   <li>When one is set aside, or the rest itself, the rest is dropped and the original is set aside.
  * </ul>
  *
- * <p>Used for one {@link Step}.
+ * <p>Used for one {@link ReissueStep}.
  */
 final class Originals {
 
@@ -55,7 +55,7 @@ final class Originals {
     }
 
     private static List<Work> of(Backlog backlog) {
-        return backlog.track.client.shelf.withHidden(backlog.track.space).stream()
+        return backlog.track.client.setAsideStore.withHidden(backlog.track.space).stream()
                 .filter(Work::isOriginal)
                 .toList();
     }
@@ -66,11 +66,11 @@ final class Originals {
 
     /** Deletes the originals whose removers are stored, or have left the device for good. */
     static void dropSettled(Backlog backlog) {
-        Shelf shelf = backlog.track.client.shelf;
+        SetAsideStore setAsideStore = backlog.track.client.setAsideStore;
         List<Work> originals = of(backlog);
-        if (!originals.isEmpty() && !shelf.awaitsAccess(backlog.track.space)) {
+        if (!originals.isEmpty() && !setAsideStore.awaitsAccess(backlog.track.space)) {
             CausalContext unsent = CausalContext.of(backlog.version).minus(CausalContext.of(backlog.confirmed));
-            shelf.discard(originals.stream()
+            setAsideStore.discard(originals.stream()
                     .filter(work -> !overlap(linksOf(work).removers(), unsent))
                     .toList());
         }
@@ -134,7 +134,7 @@ final class Originals {
             Work.Links next = follow(linksOf(work), result, moves);
             SyncReason refusal = setAside.get(work);
             if (refusal != null) {
-                changed.add(work.setAside(refusal, backlog.track.client.shelf.now(), result.emptied()));
+                changed.add(work.setAside(refusal, backlog.track.client.setAsideStore.now(), result.emptied()));
             } else if (!next.equals(work.links())) {
                 changed.add(work.withLinks(next));
             }

@@ -91,7 +91,7 @@ final class OtherPrograms {
             }
         }
         if (hasDeletion) {
-            client.shelf.load();
+            client.setAsideStore.load();
         }
         return CompletableFuture.allOf(looks.toArray(CompletableFuture<?>[]::new));
     }

@@ -89,9 +89,9 @@ final class OwnDefaults {
                 .orElse(null);
     }
 
-    private static Step stepFor(Track track, LoadedSpace loaded, List<byte[]> late) {
+    private static ReissueStep stepFor(Track track, LoadedSpace loaded, List<byte[]> late) {
         track.heldBack.forgetContentIn(ReplicaLog.of(loaded.replica()).lastEventsIn(late));
-        Step step = new Step(new Backlog(track, loaded, VersionVector.empty()));
+        ReissueStep step = new ReissueStep(new Backlog(track, loaded, VersionVector.empty()));
         step.verdicts.dropDefaults(late, RIVAL);
         return step;
     }

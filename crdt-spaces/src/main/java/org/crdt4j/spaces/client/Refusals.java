@@ -80,7 +80,7 @@ record Refusals(
                 && !named.isEmpty()
                 && HeldBack.explain(track, identities, reason)) {
             /* A later entry of the same work may have removed the value that the server has named. */
-            boolean unused = withBacklog(backlog -> new Step(backlog).take());
+            boolean unused = withBacklog(backlog -> new ReissueStep(backlog).take());
         }
     }
 
@@ -102,7 +102,7 @@ record Refusals(
         } else if (!entries.stream().allMatch(backlog::isOwn)) {
             return Outcome.INSEPARABLE;
         }
-        Step step = new Step(backlog);
+        ReissueStep step = new ReissueStep(backlog);
         if (!entries.isEmpty()) {
             step.holdBack(entries, reason);
         }
@@ -192,7 +192,7 @@ record Refusals(
     }
 
     private static Outcome setAside(Backlog backlog, Map<CausalContext, SyncReason> pieces) {
-        Step step = new Step(backlog);
+        ReissueStep step = new ReissueStep(backlog);
         pieces.forEach(step.verdicts::setAside);
         return step.take() ? Outcome.TAKEN : Outcome.INSEPARABLE;
     }

@@ -224,7 +224,7 @@ final class Round {
 
     private void apply(Frame.State answer) {
         if (track.isDenied) {
-            client.shelf.load(); // another program may have set work aside since the revocation
+            client.setAsideStore.load(); // another program may have set work aside since the revocation
         }
         Cursor before = track.cursor;
         VersionVector known = answer.keepsSigned() ? before.signed().version() : VersionVector.empty();
@@ -241,9 +241,9 @@ final class Round {
             }
             List<Work> returned = answer.verdict() == Frame.Verdict.READ_ONLY
                     ? List.of()
-                    : client.shelf.putBack(track, loaded, answer.generation());
+                    : client.setAsideStore.putBack(track, loaded, answer.generation());
             after(loaded.confirmation(), () -> {
-                client.shelf.discard(returned);
+                client.setAsideStore.discard(returned);
                 finish(answer, server);
             });
             return true;
@@ -253,7 +253,7 @@ final class Round {
     private void finish(Frame.State answer, VersionVector server) {
         HeldBlocks.discard(client, track);
         track.heldBack.answered(track, server);
-        client.shelf.followSteps(track);
+        client.setAsideStore.followSteps(track);
         boolean hasGoneBack = track.server != null && !server.covers(track.server);
         boolean mayWrite = answer.verdict() != Frame.Verdict.READ_ONLY;
         boolean isRefusal = mayWrite && answer.verdict() != Frame.Verdict.WRITABLE;
@@ -280,7 +280,7 @@ final class Round {
         track.server = server;
         track.mayWrite = mayWrite;
         SyncReason refusalOfWork = mayWrite ? Reasons.CANNOT_RETURN : Reasons.READ_ONLY;
-        track.refusalOfWork = client.shelf.awaitsAccess(track.space) ? refusalOfWork : null;
+        track.refusalOfWork = client.setAsideStore.awaitsAccess(track.space) ? refusalOfWork : null;
         track.isDenied = false;
         track.hasSynced = true;
         if (!(track.phase() instanceof Phase.Paused)
@@ -377,7 +377,7 @@ final class Round {
         }
         try {
             step.run();
-        } catch (Step.Postponed postponed) {
+        } catch (ReissueStep.Postponed postponed) {
             track.startOver();
             pause(Reasons.OTHER_PROGRAM);
             client.rounds.ended(this, false);

@@ -32,7 +32,8 @@ final class Rounds {
         Round round = track.round;
         boolean needsStore = round != null || track.hasUnsent();
         SyncReason obstacle = needsStore ? client.obstacle() : client.connection.offline();
-        track.publish(obstacle == null && round != null ? round.delay() : obstacle, client.shelf.of(track.space));
+        track.publish(
+                obstacle == null && round != null ? round.delay() : obstacle, client.setAsideStore.of(track.space));
     }
 
     /** Begins the round of a space if one is due. It follows each step of the space's queue. */
@@ -88,9 +89,9 @@ final class Rounds {
         return !track.hasUnsent()
                 && track.receipts.isEmpty()
                 && track.cursor.tag() != Frame.NO_TAG
-                && !client.shelf.awaitsAccess(track.space)
-                && client.shelf.inSpace(track.space).isEmpty()
-                && track.heldBack.reason(client.shelf.of(track.space)) == null;
+                && !client.setAsideStore.awaitsAccess(track.space)
+                && client.setAsideStore.inSpace(track.space).isEmpty()
+                && track.heldBack.reason(client.setAsideStore.of(track.space)) == null;
     }
 
     /**
@@ -171,7 +172,7 @@ final class Rounds {
 
     ReplicaObjects leave(Track track) {
         /* First, so that a use in the meantime counts. Work that awaits access can be sent only if its space is synchronised. */
-        track.isLeft = !client.shelf.awaitsAccess(track.space);
+        track.isLeft = !client.setAsideStore.awaitsAccess(track.space);
         ReplicaObjects copy = client.tracks.delete(track);
         track.receipts.failDropped();
         unwatchIfLeft(track);

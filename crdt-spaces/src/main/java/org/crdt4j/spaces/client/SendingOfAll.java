@@ -29,7 +29,7 @@ final class SendingOfAll {
 
     /** Returns the future for the application. Thread-safe. */
     CompletableFuture<Void> begin() {
-        post(() -> after(client.otherPrograms.check(), this::readShelf));
+        post(() -> after(client.otherPrograms.check(), this::readSetAsideWork));
         return result;
     }
 
@@ -68,14 +68,15 @@ final class SendingOfAll {
     }
 
     /* No notification tells that another program has discarded work. The reports have to show that before the future completes. */
-    private void readShelf() {
-        client.shelf.load();
+    private void readSetAsideWork() {
+        client.setAsideStore.load();
         List<CompletableFuture<Void>> reports = new ArrayList<>();
         for (Track track : client.tracks.active()) {
             SyncReport report = track.report.get();
             if (!hasSomethingToSend(track)
                     && (report.status().hasUnsent()
-                            || report.setAside() != client.shelf.of(track.space).size())) {
+                            || report.setAside()
+                                    != client.setAsideStore.of(track.space).size())) {
                 CompletableFuture<Void> shown = new CompletableFuture<>();
                 track.queue.post(() -> shown.complete(null), () -> shown.complete(null));
                 reports.add(shown);
@@ -86,8 +87,8 @@ final class SendingOfAll {
 
     private boolean hasSomethingToSend(Track track) {
         return track.hasUnsent()
-                || client.shelf.awaitsAccess(track.space)
-                || !client.shelf.heldBack(track.space).isEmpty();
+                || client.setAsideStore.awaitsAccess(track.space)
+                || !client.setAsideStore.heldBack(track.space).isEmpty();
     }
 
     private void send() {
@@ -131,10 +132,10 @@ final class SendingOfAll {
             Throwable failure = part.future.handle((done, thrown) -> thrown).join();
             if (failure != null) {
                 result.completeExceptionally(failure);
-            } else if (client.shelf.awaitsAccess(track.space)) {
+            } else if (client.setAsideStore.awaitsAccess(track.space)) {
                 result.completeExceptionally(new SyncException(track.space, Reasons.STILL_SET_ASIDE, true));
             }
-            client.shelf.heldBack(track.space).stream()
+            client.setAsideStore.heldBack(track.space).stream()
                     .findFirst()
                     .ifPresent(
                             work -> result.completeExceptionally(new SyncException(track.space, work.reason(), true)));

@@ -114,7 +114,7 @@ final class Track {
         this.space = space;
         queue = new TrackQueue(this);
         SyncReason offline = client.connection.offline();
-        List<Work> setAside = client.shelf.of(space);
+        List<Work> setAside = client.setAsideStore.of(space);
         boolean isUnsent = setAside.stream().anyMatch(work -> work.awaitsAccess() || work.isHeldBack());
         State state = offline != null ? State.OFFLINE : isUnsent ? State.SENDING : State.RECEIVING;
         report = new Observed<>(report(state, isUnsent, 0, 0, offline, false, setAside.size()), client.callbacks);

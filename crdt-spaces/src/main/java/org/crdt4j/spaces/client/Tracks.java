@@ -84,15 +84,15 @@ final class Tracks {
         } else if (cause == DropCause.RESTORED) { // it has lost the whole generation
             stored = VersionVector.empty();
         }
-        Departure departure = new Departure(client, track, reason, stored);
-        ReplicaObjects copy = remove(track, cause, reason, departure::delete, departure);
-        departure.show();
+        SpaceDeletion deletion = new SpaceDeletion(client, track, reason, stored);
+        ReplicaObjects copy = remove(track, cause, reason, deletion::delete, deletion);
+        deletion.show();
         return copy;
     }
 
     /** Deletes a space and its unsent changes from the device, also those that are held back, and returns what it was. */
     ReplicaObjects delete(Track track) {
-        client.shelf.discardHeldBack(track.space); // first, so that a crash cannot leave them to be sent
+        client.setAsideStore.discardHeldBack(track.space); // first, so that a crash cannot leave them to be sent
         Consumer<LoadedSpace> deletion = loaded -> client.spaces.deviceStore().delete(track.space);
         return remove(
                 track,
@@ -146,10 +146,11 @@ final class Tracks {
             return false;
         }
         Cursor cursor = stored(track.space, generation);
-        boolean isRevoked =
-                client.shelf.revokedAt(track.space, track.cursor.generation()).isPresent();
+        boolean isRevoked = client.setAsideStore
+                .revokedAt(track.space, track.cursor.generation())
+                .isPresent();
         SyncReason reason = isRevoked ? Reasons.NO_ACCESS : Reasons.DROPPED_BY_ANOTHER;
-        client.shelf.load();
+        client.setAsideStore.load();
         track.drops.incrementAndGet();
         restart(track, cursor, new Track.Drop(reason, Long.MAX_VALUE)); // the other program may have sent anything
         if (track.hasUnsent()) {

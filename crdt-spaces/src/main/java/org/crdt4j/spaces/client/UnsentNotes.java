@@ -49,7 +49,8 @@ final class UnsentNotes {
         byte[] before = store.mark(space, MARK);
         Map<String, byte @Nullable []> writes = new HashMap<>();
         writes.put(MARK, null);
-        if (track != null && (track.hasUnsent() || !client.shelf.inSpace(space).isEmpty())) {
+        if (track != null
+                && (track.hasUnsent() || !client.setAsideStore.inSpace(space).isEmpty())) {
             VersionVector atServer = track.cursor.signed().version();
             ReplicaBuilder settings = client.spaces.settings().replica(space);
             Output version = new Output();

@@ -70,7 +70,7 @@ final class UploadParts {
 
     /* Returns nothing if it has changed the queue. The log shows that only once the lock of the replica is free. */
     private Optional<UploadPlan> tryToPlan() {
-        Step.dropUnfinished(backlog);
+        ReissueStep.dropUnfinished(backlog);
         HeldBack.giveUpMissing(backlog);
         Originals.dropSettled(backlog);
         track.heldBack.forgetContentIn(backlog.droppedContent());
@@ -99,7 +99,7 @@ final class UploadParts {
                     Level.WARNING,
                     "discarded work of space ''{0}'' cannot be separated from the other changes, and is held back again: call reset() to give it up",
                     track.space);
-            client.shelf.describe(work.in(Work.Place.HELD_BACK));
+            client.setAsideStore.describe(work.in(Work.Place.HELD_BACK));
         }
         return !discarded.isEmpty();
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param base the version on which the changes were made
  * @param end the version to which they lead
  * @param place where they are
- * @param entries the events that they had in the queue, if a {@link Step} has taken them out of it
+ * @param entries the events that they had in the queue, if a {@link ReissueStep} has taken them out of it
  * @param links null unless it is or was one of the {@link Originals}
  */
 record Work(

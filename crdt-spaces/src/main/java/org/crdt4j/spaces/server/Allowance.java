@@ -23,8 +23,8 @@ final class Allowance {
 
     Allowance(Hub hub) {
         this.hub = hub;
-        Rules rules = hub.rules;
-        perTick = Math.max(1, rules.bytesPerSecond() / Rules.TICKS_A_SECOND);
+        EndpointSettings rules = hub.rules;
+        perTick = Math.max(1, rules.bytesPerSecond() / EndpointSettings.TICKS_A_SECOND);
         most = SAVED_SECONDS * rules.bytesPerSecond();
         mostDebt = IN_FLIGHT + 2L * rules.maxMessageBytes() + (long) NAME * rules.maxSpaces();
         balance = most;

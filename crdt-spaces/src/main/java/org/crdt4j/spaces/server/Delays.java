@@ -14,7 +14,7 @@ import org.crdt4j.spaces.sync.SyncReason;
  */
 final class Delays {
 
-    private static final int PATIENCE_TICKS = 3 * Rules.TICKS_A_SECOND;
+    private static final int PATIENCE_TICKS = 3 * EndpointSettings.TICKS_A_SECOND;
     private static final SyncReason OVERDUE =
             new SyncReason(SyncReason.Kind.SERVER_CANNOT_STORE, "the server is waiting for its database");
 

@@ -24,10 +24,10 @@ final class Delivery {
     private static final int MEDIUM_BYTES = 2 << 20;
 
     /* While others wait, a download has this long. */
-    private static final int TURN_TICKS = 30 * Rules.TICKS_A_SECOND;
+    private static final int TURN_TICKS = 30 * EndpointSettings.TICKS_A_SECOND;
 
     /* A client that cannot go on later also gets the time that its download takes on a slow network. */
-    private static final int LEAST_BYTES_OF_A_TICK = (64 << 10) / Rules.TICKS_A_SECOND;
+    private static final int LEAST_BYTES_OF_A_TICK = (64 << 10) / EndpointSettings.TICKS_A_SECOND;
 
     private final Hub hub;
     private final Session session;

@@ -47,7 +47,7 @@ public final class Hub implements SocketEndpoint {
     private static final int NAMES_OF_A_QUERY = 1_000;
 
     final SpaceHost spaces;
-    final Rules rules;
+    final EndpointSettings rules;
     final VersionSigner signer;
     final Rooms rooms = new Rooms(this);
     final Refusals refusals = new Refusals(this::now);
@@ -74,7 +74,7 @@ public final class Hub implements SocketEndpoint {
     private volatile long pollAt;
 
     /** Starts to listen to the store. */
-    public Hub(SpaceHost spaces, Rules rules) {
+    public Hub(SpaceHost spaces, EndpointSettings rules) {
         this.spaces = spaces;
         this.rules = rules;
         HeapBudget budget = spaces.settings().budget();

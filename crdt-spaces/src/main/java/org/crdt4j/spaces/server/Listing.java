@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps one client informed of the spaces that the application lists for its user. The queue of the session owns it. */
 final class Listing {
 
-    private static final int RETRY_TICKS = 2 * Rules.TICKS_A_SECOND;
+    private static final int RETRY_TICKS = 2 * EndpointSettings.TICKS_A_SECOND;
 
     private final Hub hub;
     private final Session session;

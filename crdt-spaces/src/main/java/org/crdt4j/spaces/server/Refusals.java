@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Refusals {
 
     /* Clients can cause refusals at will, so only one of each kind in this time is a warning. */
-    private static final long TICKS_BETWEEN_WARNINGS = 60L * Rules.TICKS_A_SECOND;
+    private static final long TICKS_BETWEEN_WARNINGS = 60L * EndpointSettings.TICKS_A_SECOND;
 
     private record Tally(AtomicLong count, AtomicLong warnsAt) {}
 

@@ -20,7 +20,7 @@ import org.crdt4j.spaces.threads.RankedLock;
 final class Rooms {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(50);
-    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1) / Rules.TICKS_A_SECOND;
+    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1) / EndpointSettings.TICKS_A_SECOND;
 
     private final Hub hub;
     private final RankedLock lock = new RankedLock(Rank.PRESENCE);
@@ -33,19 +33,19 @@ final class Rooms {
     }
 
     /** Sets the state of a client of this endpoint, or removes the client if it has none. */
-    void publish(Visitor visitor, Frame.Peer peer) {
+    void publish(SessionPresence presence, Frame.Peer peer) {
         lock.lock();
         try {
             boolean isFirst = !rooms.containsKey(peer.space());
             Room room = rooms.computeIfAbsent(peer.space(), Room::new);
             if (peer.state() == null) {
-                room.visitors.remove(visitor);
+                room.presences.remove(presence);
             } else {
-                room.visitors.add(visitor);
+                room.presences.add(presence);
             }
             room.exchange.publish(Map.of(peer.id(), peer));
             room.show(peer);
-            if (room.visitors.isEmpty()) {
+            if (room.presences.isEmpty()) {
                 rooms.remove(peer.space());
             } else if (isFirst) {
                 room.exchange.greet();
@@ -80,7 +80,7 @@ final class Rooms {
 
     /** Repeats the states of this endpoint's clients, and removes the clients of servers that have gone silent. */
     void tick(long now) {
-        if (now % Rules.TICKS_A_SECOND != 0) {
+        if (now % EndpointSettings.TICKS_A_SECOND != 0) {
             return;
         }
         lock.lock();
@@ -98,7 +98,7 @@ final class Rooms {
 
         final String space;
         final Map<Long, Frame.Peer> peers = new LinkedHashMap<>();
-        final Set<Visitor> visitors = new HashSet<>();
+        final Set<SessionPresence> presences = new HashSet<>();
 
         /* It needs no pause, since clients pause between their states. */
         final PresenceExchange<Frame.Peer> exchange =
@@ -111,7 +111,7 @@ final class Rooms {
         void show(Frame.Peer peer) {
             Frame.Peer before = isGone(peer) ? peers.remove(peer.id()) : peers.put(peer.id(), peer);
             if (!peer.equals(before)) {
-                visitors.forEach(Visitor::othersChanged);
+                presences.forEach(SessionPresence::othersChanged);
             }
         }
 

@@ -37,8 +37,8 @@ final class Session implements QueuedSession {
     private static final int FAILED = 1011;
 
     private static final int HELLO_BYTES = Frame.MAX_TOKEN_BYTES + 64;
-    private static final int TOKEN_TICKS = 30 * Rules.TICKS_A_SECOND;
-    private static final int BEAT_TICKS = 15 * Rules.TICKS_A_SECOND;
+    private static final int TOKEN_TICKS = 30 * EndpointSettings.TICKS_A_SECOND;
+    private static final int BEAT_TICKS = 15 * EndpointSettings.TICKS_A_SECOND;
 
     /* The socket gets at most this much, so that a small answer need not wait for a large one. */
     static final int QUEUED_BYTES = 1 << 20;
@@ -59,7 +59,7 @@ final class Session implements QueuedSession {
     /* The spaces that have to be served. Any thread adds to it, so many hints for one space cost one entry. */
     private final Set<Watch> due = ConcurrentHashMap.newKeySet();
 
-    private Rules.@Nullable User user;
+    private EndpointSettings.@Nullable User user;
     private String token = "";
 
     /* null until the client has announced them; a client of release 0.3.0 never does */
@@ -184,18 +184,18 @@ final class Session implements QueuedSession {
     }
 
     private void logIn(String newToken) {
-        Rules.User found = authenticate(newToken)
+        EndpointSettings.User found = authenticate(newToken)
                 .orElseThrow(() -> new Violation(Kind.LOGIN_NEEDED, "the server does not accept the token"));
         setUser(found);
         token = newToken;
         tokenDueAt = 0;
     }
 
-    private Optional<Rules.User> authenticate(String shown) {
+    private Optional<EndpointSettings.User> authenticate(String shown) {
         return ApplicationCode.call(() -> hub.rules.users().authenticate(shown, handshake));
     }
 
-    private void setUser(Rules.User found) {
+    private void setUser(EndpointSettings.User found) {
         if (user != null && !user.name().equals(found.name())) {
             throw new Violation(Kind.OTHER_USER, "the token is that of another user");
         }
@@ -267,7 +267,7 @@ final class Session implements QueuedSession {
                         ApplicationCode.call(() -> user().access().apply(space)), "the access rule has returned null");
     }
 
-    Rules.User user() {
+    EndpointSettings.User user() {
         return Objects.requireNonNull(user);
     }
 

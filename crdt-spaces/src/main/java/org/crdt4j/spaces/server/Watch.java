@@ -51,7 +51,7 @@ final class Watch {
     Set<ReplicaId> lost = Set.of();
 
     @Nullable
-    Visitor visitor;
+    SessionPresence presence;
 
     /* Hints may come in any order. After several, the last one may have the client's tag although another commit is later. */
     private record Hint(long tag, boolean followsNews) {}

@@ -118,10 +118,10 @@ final class Watches {
             watch.isTold = true;
             session.send(new Frame.Changed(watch.space));
         }
-        Visitor visitor = watch.visitor;
-        return visitor == null
-                || !(visitor.isDue() || isInDoubt)
-                || visitor.serve(() -> accessOr(watch, Access.NONE) != Access.NONE);
+        SessionPresence presence = watch.presence;
+        return presence == null
+                || !(presence.isDue() || isInDoubt)
+                || presence.serve(() -> accessOr(watch, Access.NONE) != Access.NONE);
     }
 
     void visit(Frame.Here here) {
@@ -136,23 +136,23 @@ final class Watches {
         if (visited.add(watch) && visited.size() > Frame.MAX_PRESENCES) {
             throw new Violation("a client may be present in " + Frame.MAX_PRESENCES + " spaces");
         }
-        Visitor visitor = watch.visitor == null ? new Visitor(hub, watch) : watch.visitor;
-        watch.visitor = visitor;
-        visitor.set(state);
+        SessionPresence presence = watch.presence == null ? new SessionPresence(hub, watch) : watch.presence;
+        watch.presence = presence;
+        presence.set(state);
     }
 
     private void endVisit(Watch watch) {
         visited.remove(watch);
-        if (watch.visitor != null) {
-            watch.visitor.exit();
-            watch.visitor = null;
+        if (watch.presence != null) {
+            watch.presence.exit();
+            watch.presence = null;
         }
     }
 
     /** Asks the access rule again for the spaces in which the client is present. */
     void recheckPresence() {
         for (Watch watch : visited) {
-            Objects.requireNonNull(watch.visitor).refresh();
+            Objects.requireNonNull(watch.presence).refresh();
         }
     }
 

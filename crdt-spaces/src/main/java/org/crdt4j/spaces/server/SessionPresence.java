@@ -11,7 +11,7 @@ import org.crdt4j.spaces.sync.Access;
 import org.jspecify.annotations.Nullable;
 
 /** The presence of one session in one space. Only the latest states are sent. The queue of the session owns it. */
-final class Visitor {
+final class SessionPresence {
 
     private final Hub hub;
     private final Watch watch;
@@ -26,7 +26,7 @@ final class Visitor {
     private boolean mustAnnounce;
     private boolean mustShow;
 
-    Visitor(Hub hub, Watch watch) {
+    SessionPresence(Hub hub, Watch watch) {
         this.hub = hub;
         this.watch = watch;
         session = watch.session;

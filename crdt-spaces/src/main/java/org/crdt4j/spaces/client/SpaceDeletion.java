@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The application may change the loaded copy until that is closed. The store refuses these changes, so they become further pieces of work.
  * The queue of its track owns this, except where a method says otherwise.
  */
-final class Departure implements LastChanges.Keeper {
+final class SpaceDeletion implements LastChanges.Keeper {
 
     /**
      * What was taken from the loaded copy.
@@ -46,10 +46,10 @@ final class Departure implements LastChanges.Keeper {
     /* the number of the last change of the copy when the changes were taken */
     private long lastChange;
 
-    private Shelf.@Nullable Edit stored;
+    private SetAsideStore.@Nullable Edit stored;
 
-    /** Prepares the departure of a space of which the server has some version. */
-    Departure(Client client, Track track, SyncReason reason, VersionVector atServer) {
+    /** Prepares the deletion of a space of which the server has some version. */
+    SpaceDeletion(Client client, Track track, SyncReason reason, VersionVector atServer) {
         this.client = client;
         this.track = track;
         this.reason = reason;
@@ -82,7 +82,7 @@ final class Departure implements LastChanges.Keeper {
         if (now.head.generation() != loaded.generation().number()) {
             return true;
         }
-        stored = client.shelf.replaceSpace(track, now.head, now.version, reason, now.changes);
+        stored = client.setAsideStore.replaceSpace(track, now.head, now.version, reason, now.changes);
         if (stored != null && reason.kind() == SyncReason.Kind.NO_ACCESS) {
             DeviceSpace.of(loaded).lastChanges.keptUpTo(lastChange);
         }
@@ -124,9 +124,9 @@ final class Departure implements LastChanges.Keeper {
         Taken last = taken;
         track.editsSetAside = last == null ? Track.NO_EDIT : last.edits;
         if (stored == null) {
-            client.shelf.load(); // the work that the other program has set aside
+            client.setAsideStore.load(); // the work that the other program has set aside
         } else {
-            client.shelf.show(stored);
+            client.setAsideStore.show(stored);
         }
     }
 
@@ -174,7 +174,7 @@ final class Departure implements LastChanges.Keeper {
             Client client, String space, int generationOnDevice, Replica copy, VersionVector stored) {
         Late late = Late.of(copy, stored, noSources(client, space));
         return store(client, space, () -> {
-            OptionalInt revoked = client.shelf.revokedAt(space, generationOnDevice);
+            OptionalInt revoked = client.setAsideStore.revokedAt(space, generationOnDevice);
             SyncReason reason = revoked.isPresent() ? Reasons.NO_ACCESS : Reasons.DROPPED_BY_ANOTHER;
             return late.keep(client, space, reason, revoked.orElse(-1));
         });
@@ -213,7 +213,7 @@ final class Departure implements LastChanges.Keeper {
         /** Sets them aside, and returns whether they await access. */
         boolean keep(Client client, String space, SyncReason reason, int generation) {
             if (!changes.objects().isEmpty()) {
-                client.shelf.keep(space, key, reason, generation, changes);
+                client.setAsideStore.keep(space, key, reason, generation, changes);
             }
             return reason.kind() == SyncReason.Kind.NO_ACCESS;
         }

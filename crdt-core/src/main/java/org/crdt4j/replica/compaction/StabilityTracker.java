@@ -35,7 +35,7 @@ import org.crdt4j.replica.store.ReplicaState;
  * be concurrent with A:3, and may need what a compaction would drop. If the only other replica, C, has reported A:5 and B:2, the stable version is
  * then the minimum of the three: A:3 and B:2.
  */
-final class Census {
+final class StabilityTracker {
 
     private static final int MAX_WAITING_REPORTS = 2;
 
@@ -67,7 +67,7 @@ final class Census {
     private long judgedAt;
     private int reportsToMake;
 
-    Census(ReplicaState state, long patience, Function<Boolean, Set<ReplicaId>> handedOver, long now) {
+    StabilityTracker(ReplicaState state, long patience, Function<Boolean, Set<ReplicaId>> handedOver, long now) {
         this.state = state;
         this.received = state.received();
         this.patience = patience;

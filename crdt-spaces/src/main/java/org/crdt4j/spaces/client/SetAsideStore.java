@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * queue of a space changes the work of that space, and any thread may read. The monitor keeps an older reading of the store from replacing a
  * newer one. It may be taken under the lock of a replica, and no replica is locked under it.
  */
-final class Shelf {
+final class SetAsideStore {
 
     private static final String PREFIX = Secrets.SET_ASIDE;
     private static final String CHANGES = "changes of ";
@@ -51,7 +51,7 @@ final class Shelf {
     /* the descriptions as they were last read or written; another program may have changed the store since */
     private volatile Map<String, List<Work>> bySpace = Map.of();
 
-    Shelf(Client client) {
+    SetAsideStore(Client client) {
         this.client = client;
     }
 
@@ -475,7 +475,7 @@ final class Shelf {
         return copy;
     }
 
-    private record Entry(Shelf shelf, Work work) implements SetAsideWork {
+    private record Entry(SetAsideStore setAsideStore, Work work) implements SetAsideWork {
 
         @Override
         public String space() {
@@ -499,13 +499,13 @@ final class Shelf {
 
         @Override
         public ReplicaObjects read() {
-            return shelf.read(work);
+            return setAsideStore.read(work);
         }
 
         @Override
         public void discard() {
-            shelf.client.call(work.space(), "discard", () -> {
-                shelf.discardForApplication(work.space(), work.mark());
+            setAsideStore.client.call(work.space(), "discard", () -> {
+                setAsideStore.discardForApplication(work.space(), work.mark());
                 return true;
             });
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param pollTicks how often the store is asked for changes of the watched spaces
  * @param recheckTicks how often tokens and access are checked without a cause
  */
-public record Rules(
+public record EndpointSettings(
         Authenticator<User> users,
         Clock clock,
         long pollTicks,

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The work is stored before the log shows the step. If the program ends between the two, the entries are still waiting, and {@link
  * #dropUnfinished} deletes that work before anything is sent.
  */
-final class Step {
+final class ReissueStep {
 
     /** Ends a round without a warning, because another program on the same store is taking a step in the space. */
     static final class Postponed extends RuntimeException {
@@ -57,13 +57,13 @@ final class Step {
     boolean isNeedless;
 
     /** Prepares a step with the verdicts that the queue has already. */
-    Step(Backlog backlog) {
+    ReissueStep(Backlog backlog) {
         this.backlog = backlog;
         track = backlog.track;
         client = track.client;
-        lastStep = client.shelf.lastStep(track.space);
+        lastStep = client.setAsideStore.lastStep(track.space);
         LastStep last = LastStep.of(lastStep);
-        if (client.shelf.followOthers(track)
+        if (client.setAsideStore.followOthers(track)
                 || (backlog.hasContentOf(last.emptied()) && isUnderWay(client, last.time()))) {
             throw new Postponed();
         }
@@ -83,7 +83,7 @@ final class Step {
     /** Deletes the work of steps that the log has never shown. */
     static void dropUnfinished(Backlog backlog) {
         Client client = backlog.track.client;
-        List<Work> unfinished = client.shelf.withHidden(backlog.track.space).stream()
+        List<Work> unfinished = client.setAsideStore.withHidden(backlog.track.space).stream()
                 .filter(work -> backlog.hasContentOf(work.entries()))
                 .toList();
         if (unfinished.stream().anyMatch(work -> isUnderWay(client, work.time()))) {
@@ -91,10 +91,10 @@ final class Step {
         }
         for (Work work : unfinished) {
             if (work.links() != null && !work.isOriginal()) {
-                client.shelf.describe(work.asOriginal());
+                client.setAsideStore.describe(work.asOriginal());
             }
         }
-        client.shelf.discard(unfinished.stream()
+        client.setAsideStore.discard(unfinished.stream()
                 .filter(work -> work.links() == null || work.isOriginal())
                 .toList());
     }
@@ -147,30 +147,30 @@ final class Step {
 
     /* Discarded work stays until the server has its empty events, or a lost step would bring its content back. */
     private void record(Reissued<SyncReason> result, List<Work> ended, VersionVector base) {
-        List<Shelf.Piece> pieces = new ArrayList<>();
+        List<SetAsideStore.Piece> pieces = new ArrayList<>();
         for (Piece<SyncReason> piece : result.setAside()) {
-            pieces.add(Shelf.Piece.aside(piece.entries(), piece.reason(), readable(piece)));
+            pieces.add(SetAsideStore.Piece.aside(piece.entries(), piece.reason(), readable(piece)));
         }
         Moves moves = new Moves(result.moved());
         for (Reduction<SyncReason> reduction : result.reductions()) {
             Piece<SyncReason> piece = reduction.original();
             if (!piece.pushes().isEmpty()) {
                 Work.Links links = Originals.linksOf(reduction, result, moves);
-                pieces.add(
-                        new Shelf.Piece(piece.entries(), piece.reason(), readable(piece), Work.Place.ORIGINAL, links));
+                pieces.add(new SetAsideStore.Piece(
+                        piece.entries(), piece.reason(), readable(piece), Work.Place.ORIGINAL, links));
             }
         }
         for (Piece<SyncReason> piece : result.heldBack()) {
             OwnChanges read = OwnChanges.ofReissued(backlog.loaded.replica(), base, piece.pushes());
             VersionVector end = base.join(Backlog.lastEventsOf(piece.events()));
             OwnChanges changes = new OwnChanges(read.from(), end, read.objects(), read.messages(), read.surroundings());
-            pieces.add(new Shelf.Piece(piece.entries(), piece.reason(), changes, Work.Place.HELD_BACK, null));
+            pieces.add(new SetAsideStore.Piece(piece.entries(), piece.reason(), changes, Work.Place.HELD_BACK, null));
         }
         LastStep next = new LastStep(
                 LastStep.of(lastStep).number() + 1, client.device.time().instant(), result.emptied());
         List<Work> replaced = new ArrayList<>(originals.discarded);
         ended.stream().filter(Work::isHeldBack).forEach(replaced::add);
-        if (!client.shelf.record(track, lastStep, next, pieces, originals.after(result, moves), replaced)) {
+        if (!client.setAsideStore.record(track, lastStep, next, pieces, originals.after(result, moves), replaced)) {
             throw new Postponed();
         }
     }
