@@ -196,7 +196,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
         needed.values().removeIf(last -> last == 0);
         Base<S> skipped = new Base<>(base.events, VersionVector.copyOf(needed), base.latest, effect);
         return new OperationLog<>(
-                generation, base.delivered.isEmpty() && !needed.isEmpty() ? skipped : base, List.of());
+                generation, base.delivered.covers(skipped.delivered) ? base : base.join(skipped), List.of());
     }
 
     /** Returns a log of the same generation and base with other operations. */

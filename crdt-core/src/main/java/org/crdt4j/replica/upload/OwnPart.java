@@ -112,6 +112,7 @@ final class OwnPart {
     /* Returns the elements and entries of other authors that some operations follow. */
     private static CausalContext namedOfOthers(ObjectDelta<?, ?, ?> changes, OperationLog<?, ?> log, Codec codec) {
         Set<Long> authors = new HashSet<>();
+        log.base().delivered().origins().forEach(origin -> authors.add(origin.id()));
         log.operations()
                 .forEach(each -> authors.add(each.operation().dot().replica().id()));
         MutableCausalContext named = new MutableCausalContext();
