@@ -3,6 +3,7 @@ package org.crdt4j.replica.upload;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.unreadable.KnownTypes;
 
@@ -103,8 +105,11 @@ final class Effect {
             return pushes;
         }
         Map<ReplicaId, Run> runs = new LinkedHashMap<>();
-        pushes.forEach(push ->
-                runs.computeIfAbsent(push.origin(), origin -> new Run(push)).add(push));
+        /* The last push gets the removals. It must not be one of initial content, since other devices have that event already. */
+        pushes.stream()
+                .sorted(Comparator.comparing(push -> !InitialIds.isInitial(push.origin())))
+                .forEach(push -> runs.computeIfAbsent(push.origin(), origin -> new Run(push))
+                        .add(push));
         List<Run> lastFirst = new ArrayList<>(runs.values());
         Collections.reverse(lastFirst);
         deltas.forEach((key, delta) -> {
