@@ -58,7 +58,7 @@ public final class QueueLog {
         this.types = types;
     }
 
-    /** Divides a log. Returns nothing if it has some unsent events only as a part of a state. */
+    /** Divides a log. Returns nothing if it has some unsent events only as a part of a state, or if the server has a part of a push. */
     public Optional<Parts> divide(List<Message> log, VersionVector confirmed) {
         List<Message> others = new ArrayList<>();
         Map<Dot, Message.AnyPush> unsent = new LinkedHashMap<>();
@@ -73,6 +73,8 @@ public final class QueueLog {
             for (Message.AnyPush push : pushes) {
                 if (confirmed.covers(lastEventOf(push))) {
                     others.add(push);
+                } else if (confirmed.covers(push.origin(), push.first())) { // an upload of a state has broken off
+                    return Optional.empty();
                 } else {
                     unsent.putIfAbsent(lastEventOf(push), push);
                 }

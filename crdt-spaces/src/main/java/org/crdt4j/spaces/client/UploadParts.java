@@ -84,12 +84,14 @@ final class UploadParts {
         return switch (Refusals.holdBack(backlog, tooLarge, reason)) {
             case TAKEN -> Optional.empty();
             case IN_ORDER -> Optional.of(parts(false));
-            case NOT_IN_THE_WAY -> {
-                track.refuse(reason);
-                yield Optional.of(UploadPlan.nothing(track.edits.get()));
-            }
+            case NOT_IN_THE_WAY -> Optional.of(refused(reason));
             case INSEPARABLE -> keepDiscarded() ? Optional.empty() : Optional.of(parts(true));
         };
+    }
+
+    private UploadPlan refused(SyncReason reason) {
+        track.refuse(reason);
+        return UploadPlan.nothing(track.edits.get());
     }
 
     private boolean keepDiscarded() {
@@ -120,6 +122,11 @@ final class UploadParts {
                     track.form == UploadForm.STATE
                             ? log.uploadOfState(base, partBytes, wholeBytes)
                             : log.upload(base, partBytes, wholeBytes, backlog::stored));
+        }
+        /* The parts of a state divide transactions, so the server gets none of them unless it can take all. */
+        int longest = parts.stream().mapToInt(part -> part.length).max().orElse(0);
+        if (!isAsMade && (isState || backlog.waiting.isEmpty()) && longest > client.connection.maxMessageBytes()) {
+            return refused(tooLarge(client, longest));
         }
         Set<ReplicaId> due = isState || !included.isEmpty() ? Set.of() : track.heldBack.due(backlog);
         List<byte[]> attempt = due.isEmpty() ? List.of() : asMade(backlog.without(due));

@@ -97,6 +97,10 @@ final class Ledger {
         }
     }
 
+    boolean hasSnapshot(String user) {
+        return inSnapshot.containsKey(user);
+    }
+
     /** Checks the outcome of every change, and returns how many are stored. */
     long check(Rest rest) {
         /* A move repeats the value of its item, so the work of a move that is held back shows that value. */

@@ -262,6 +262,9 @@ final class OutcomeStory implements AutoCloseable {
         note("all are online and may write");
         pass(6_000);
         world.devices.forEach(device -> device.isOffline = false);
+        if (!office.isUpdated && world.devices.stream().anyMatch(this::waitsWithItsSnapshot)) {
+            updateServers();
+        }
         rest();
         if (office.lacksDefaults()) {
             note("the server gets initial content");
@@ -286,6 +289,17 @@ final class OutcomeStory implements AutoCloseable {
             rest();
         }
         ledger.checkAnswers();
+    }
+
+    /* A snapshot from before the sign-in goes up whole or not at all, so a value in it cannot be held back. */
+    private boolean waitsWithItsSnapshot(World.Device device) {
+        if (!ledger.hasSnapshot(device.name)) {
+            return false;
+        }
+        SpaceSync sync = device.run.space(SPACE).sync();
+        await(() -> isStored(device) || sync.status().state() == SyncStatus.State.REFUSED);
+        return sync.report().reason().filter(Ledger::isObstacle).isPresent()
+                && sync.setAside().isEmpty();
     }
 
     private boolean isAnythingHeld() {

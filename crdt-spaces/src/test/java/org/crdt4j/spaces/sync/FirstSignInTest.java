@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
@@ -23,10 +25,13 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class FirstSignInTest {
+    private static final String TOO_LARGE = "x".repeat(70_000);
+
     private final Devices devices = new Devices();
     private final MemoryStore database = new MemoryStore();
 
@@ -141,6 +146,85 @@ final class FirstSignInTest {
 
         ReplicaObjects work = ann.spaces().sync().setAside().get(0).read();
         assertEquals(Set.of("mine"), work.growOnlySet("tags").snapshot());
+    }
+
+    @Test
+    void workShowsAnOperationThatFollowsBothASnapshotAndOperationsOfOthers() {
+        Server strict = devices.server(
+                new MemoryStore(),
+                settings -> settings,
+                endpoint -> endpoint.maxMessageBytes(64 << 10).rule((user, upload) -> Verdict.refuse("it is closed")));
+        Space office = strict.space("s");
+        done(office.confirm(() -> addNode(office, "theirs")));
+        withoutServer(alone -> {
+            Space space = alone.space("s");
+            done(space.confirm(() -> {
+                addNode(space, "early");
+                space.register("photo").assign(TOO_LARGE);
+            }));
+            space.history().erase();
+        });
+        Device ann = devices.device(() -> "ann", new Cable(strict.endpoint()), file);
+        ann.await("s", SyncStatus.State.REFUSED);
+        ann.space("s").update(objects -> {
+            addNode(objects, "late");
+            objects.register("photo").delete();
+        });
+        until(() -> !ann.spaces().sync().setAside().isEmpty());
+
+        ReplicaObjects work = ann.spaces().sync().setAside().get(0).read();
+        String tree = work.operations("tree", MovableTree.type())
+                .read(it -> it.value().toString());
+        assertTrue(tree.contains("early") && tree.contains("late") && !tree.contains("theirs"), tree);
+    }
+
+    private static void addNode(ReplicaObjects objects, String name) {
+        objects.operations("tree", MovableTree.type()).update(tree -> tree.addTop(name, name));
+    }
+
+    @Test
+    void aClientWithoutATokenKeepsItsTransactionsApartUntilTheSignIn() {
+        Server strict = devices.server(
+                new MemoryStore(),
+                settings -> settings,
+                endpoint -> endpoint.rule((user, upload) ->
+                        upload.names().contains("price") ? Verdict.refuse("it is fixed") : Verdict.accept()));
+        Supplier<String> noToken = () -> {
+            throw new IllegalStateException("the user has not signed in");
+        };
+        Device before = devices.device(noToken, new Cable(strict.endpoint()), file);
+        for (int edit = 0; edit < 1_000; edit++) {
+            before.space("s").counter(edit == 500 ? "price" : "n").increment();
+        }
+        before.spaces().close();
+
+        Device ann = devices.device(() -> "ann", new Cable(strict.endpoint()), file);
+        until(() -> strict.space("s").counter("n").value() == 999);
+        assertEquals(
+                List.of(Set.of("price")),
+                ann.spaces().sync().setAside().stream()
+                        .map(SetAsideWork::objects)
+                        .toList());
+    }
+
+    @Test
+    void noPartOfASnapshotGoesUpWhileOneOfItsValuesIsTooLarge() {
+        Server small =
+                devices.server(new MemoryStore(), settings -> settings, endpoint -> endpoint.maxMessageBytes(64 << 10));
+        withoutServer(alone -> {
+            Space space = alone.space("s");
+            done(space.confirm(() -> {
+                space.map("order").put("title", "roses");
+                space.map("order").put("photo", TOO_LARGE);
+            }));
+            space.history().erase();
+        });
+        Device ann = devices.device(() -> "ann", new Cable(small.endpoint()), file);
+        ann.await("s", SyncStatus.State.REFUSED);
+        assertEquals(List.of(), small.space("s").names("", "", 10));
+
+        done(ann.space("s").sync().confirm(() -> ann.space("s").map("order").remove("photo")));
+        assertEquals(Map.of("title", "roses"), small.space("s").map("order").snapshot());
     }
 
     @Test
