@@ -139,6 +139,24 @@ public final class Space extends RoutedObjects {
      * <p>If devices have written different content while offline, the space keeps what reached the server first, and the other devices repeat
      * the changes of their users on it. Like any change, the content is stored a moment later; {@link #confirm} says when.
      *
+     * <p>On other content, a user's change of a default replaces what the server has in its place, and a field that the user has changed stays
+     * even if the server's content lacks it. If a server fails or stalls while it stores the content of a device, the next server that gets
+     * other content for that object stores the first content instead. If an upload rule accepts the first content only together with the user's
+     * changes, other content has to wait until that device has uploaded again.
+     *
+     * <p>These limits apply:
+     *
+     * <ul>
+     *   <li>{@code causalLog}, {@code reservations} and {@code expiringMap} cannot have initial content. Neither can types of the application
+     *       that extend {@code CausalCrdt}, unless they implement {@code Restorable}. If the server has other content for an object of such a
+     *       type, the changes of that object are set aside.
+     *   <li>Bounded counters, operation-based objects and Yjs documents cannot be initialised at a client.
+     *   <li>A type whose content cannot be deleted cannot drop a default either. If two devices have different defaults for a
+     *       {@code growOnlySet} or a {@code pnCounter}, the result is their union or their maximum. Prefer {@code set} and {@code counter}.
+     *   <li>Each initialised object adds about 15 bytes to the version of its space, which devices send when they synchronise.
+     *   <li>The database keeps a copy of the initial content until the space is deleted, also after {@code history().erase()}.
+     * </ul>
+     *
      * @param content writes to empty objects, and sees nothing of the space. It may run twice, and has to write the same each time
      * @throws IllegalArgumentException if two runs differ, or if a type cannot have initial content; nothing is changed
      * @throws org.crdt4j.spaces.store.StoreException if an object is new and the store does not answer

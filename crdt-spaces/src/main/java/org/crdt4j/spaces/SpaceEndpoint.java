@@ -227,7 +227,23 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             return this;
         }
 
-        /** Sets the size of the answers that may wait for one connection, 16 MiB by default. A single answer may be larger. */
+        /**
+         * Sets the size of the answers that may wait for one connection, 16 MiB by default. A single answer may be larger.
+         *
+         * <p>The downloads of all connections have a budget of half the {@linkplain SpacesBuilder#memory memory} of the spaces, and at least of
+         * this size. While it is used up, they wait for their turn:
+         *
+         * <ul>
+         *   <li>Answers of up to 64 KiB never wait for a turn, and downloads of up to 2 MiB do not wait for larger ones.
+         *   <li>While others wait, a turn lasts 30 seconds, and the client then goes on in a later turn.
+         *   <li>Devices that need the same changes share one copy of them.
+         *   <li>While the server makes the snapshot of a log above a quarter of the memory, new downloads above 2 MiB wait, unless that copy
+         *       exists already.
+         *   <li>The heap can hold more than the budget. A download begins whenever some budget is left, so the last one may exceed it, and the
+         *       sockets may queue half as much again. Reading a space from the database and making its snapshot also take memory outside the
+         *       budget.
+         * </ul>
+         */
         public Builder<U> maxWaitingBytes(long bytes) {
             maxWaitingBytes = checked(bytes, "maxWaitingBytes");
             return this;
@@ -236,6 +252,10 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         /**
          * Sets the heap of a space beyond which clients cannot add to it; by default the {@linkplain SpacesBuilder#memory memory} of all. A full
          * space still takes removals.
+         *
+         * <p>A space that has reached this size takes an upload only if the upload as a whole makes its values no larger. So a removal has to
+         * wait if the device also has unsent additions that are larger. At twice this size, a space takes only uploads that make its values
+         * smaller. Other spaces are never affected.
          */
         public Builder<U> maxSpaceBytes(long bytes) {
             maxSpaceBytes = checked(bytes, "maxSpaceBytes");

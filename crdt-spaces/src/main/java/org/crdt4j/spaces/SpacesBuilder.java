@@ -67,6 +67,10 @@ public final class SpacesBuilder {
      * store is that of one device and one user, such as {@code JdbcStore.file(path)}. If it was used without a server, its content goes
      * up and merges with what the server has.
      *
+     * <p>The first start with a server gives the changes in the store an identity of the device. Cursors of texts, read tokens, and the ids of
+     * reservations and of log entries contain the identity, so those that the application has kept from before are not valid afterwards. The
+     * rights of bounded counters go to the server.
+     *
      * @param address of the endpoint, such as {@code wss://example.com/spaces}
      * @param tokens returns a valid token for the server's {@link org.crdt4j.spaces.sync.Authenticator}. It is asked for each connection, and
      *     when the server no longer accepts the last token. It may block; if it throws, it is asked again later
@@ -183,6 +187,18 @@ public final class SpacesBuilder {
     /**
      * Sets what happens when changes of a space are dropped. By default that is logged. {@link Spaces#close} waits for these calls, for
      * the {@linkplain #patience patience} or ten seconds, whichever is longer.
+     *
+     * <p>At a client, the listener is called when a space is revoked or deleted at the server, and in these cases:
+     *
+     * <ul>
+     *   <li>The database of the server is restored, and the user may only read. The space goes back to the backup, since the client cannot
+     *       upload what that lacks.
+     *   <li>The database is restored, and the space was deleted and written again since the backup. The space goes back to the backup at all
+     *       clients. Each of them sets aside what it has written since the deletion, and the reason is {@code FENCED}.
+     *   <li>Two programs use one file, and the other one deletes a space from it. Changes that this program has not stored yet are set aside.
+     *       After a revocation they are revoked work, the reason is {@code REVOKED}, and their {@link Space#confirm} succeeds. Otherwise the
+     *       work has the reason {@code RESET} and is not sent, and their {@link Space#confirm} fails.
+     * </ul>
      *
      * @param listener gets the reason, and a copy of the space with these changes
      */

@@ -12,8 +12,17 @@ import org.crdt4j.replica.ReplicaObjects;
  *
  * <p>Work with the reason {@link SyncReason.Kind#NO_ACCESS} returns to its space and is sent as soon as the user may write again. Work with a
  * value that is too large or whose class the server does not know, and work that builds on refused initial content, is <i>held back</i>. It
- * stays in its space and is sent as soon as the server takes it; a later change that builds on it puts new work in its place. Other work is
- * never sent; read it, and repeat the changes that the user still wants. Applications do not implement this interface. Thread-safe.
+ * stays in its space and is sent as soon as the server takes it. Other work is never sent; read it, and repeat the changes that the user still
+ * wants. Applications do not implement this interface. Thread-safe.
+ *
+ * <p>Revoked work is not sent if the space was deleted in the meantime, or if it has initial content for an object that has since got other
+ * initial content. If it builds on changes that a restored database lacks, its space is {@code REFUSED} until another client brings those
+ * changes back or the work is discarded.
+ *
+ * <p>Values of one object that were held back together are sent together. A held-back transaction is sent without what later changes have
+ * removed or overwritten. It therefore shares the outcome of those changes: if one of them is refused, the transaction is set aside with all its
+ * content. A later change that needs held-back work or removes a part of it makes a new piece in its place and ends the undo histories of the
+ * space, so get the list again before you use it. Each held-back piece adds about 15 bytes to the version of its space.
  */
 public interface SetAsideWork {
 
@@ -32,7 +41,21 @@ public interface SetAsideWork {
     /**
      * Returns the objects with only what these changes have written: the entries that were put, the fields that were set, the text that was
      * typed, the amounts that were counted. What the server already had is absent. An edited item of a list that merges by id has its id and the
-     * changed fields; the other components of its record have their defaults. A warning is logged if some changes cannot be shown.
+     * changed fields; the other components of its record have their defaults. Operations of an operation-based object show their effect on an
+     * empty object. A removal or a move shows nothing, but {@link #objects} has the name of its object.
+     *
+     * <p>A warning names the cause if the result may have less than the work has, or more than the user has done. That happens when a change has
+     * a class that this version of the application lacks, or exceeds a limit of the codec. The work itself is complete.
+     *
+     * <p>When a space leaves the device, this content of other users stays in the file as part of the work:
+     *
+     * <ul>
+     *   <li>The ids of edited items, the keys of removed entries, and the totals of counters that the user has reset.
+     *   <li>A whole object that does not record who has added what, such as a grow-only set, if its unsent changes are from before the first
+     *       sign-in or in a snapshot that release 0.3.0 has written. A counter then shows its total.
+     *   <li>A whole object that the user has changed and that this version of the application cannot read, for example because a newer version
+     *       has put a value of a new class into it. The client cannot separate the change from the rest of such an object.
+     * </ul>
      *
      * @return a copy in memory, for reading
      * @throws IllegalStateException if the work has been discarded, sent or replaced, or has returned to its space
@@ -42,6 +65,9 @@ public interface SetAsideWork {
     /**
      * Deletes the changes from the device. It does nothing if they are gone. Changes that are held back leave their space once the device is
      * online, unless the server has taken them by then.
+     *
+     * <p>An operation-based object or a two-phase set records a removal beside the value. So a held-back value in it waits for the server even
+     * after the user has removed it, and only this call ends that.
      */
     void discard();
 }

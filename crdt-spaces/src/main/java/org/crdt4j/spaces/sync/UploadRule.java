@@ -20,6 +20,20 @@ import java.util.List;
  *
  * <p>Each server asks about the space as it has it. So changes that are valid alone can be invalid together if several servers take them at once.
  *
+ * <p>What clients upload again after a restore of the database was accepted before, and is not checked again.
+ *
+ * <p>Sometimes a device cannot send its changes one by one, and sends the content that results from them as one state. The server cannot tell
+ * the changes apart then, so a refusal sets aside all unsent changes of that space, and a value that the server cannot take is not held back. A
+ * value that was held back before delays a state only if the state has other changes of its object. A device sends a state in these cases:
+ *
+ * <ul>
+ *   <li>The unsent changes exceed both 16 MiB and four times the size of the space.
+ *   <li>One transaction is larger than a message.
+ *   <li>A snapshot has merged changes from before the first sign-in.
+ *   <li>The changes are dated more than a minute ahead of the server's clock.
+ *   <li>The device also has to send data that the server has lost in a restore.
+ * </ul>
+ *
  * @param <U> the application's class for a user
  */
 @FunctionalInterface
@@ -32,6 +46,8 @@ public interface UploadRule<U> {
      * Returns the rule that each object whose name begins with a prefix is a document that can be read as a record. A constructor that throws
      * refuses the change with its message. Deleting a document and writing fields that the record does not have are accepted. A check takes time
      * for the whole of each changed document.
+     *
+     * <p>The rule also refuses a field that has the name of a component but is of another kind, except inside lists and maps.
      *
      * @param type a record or a Kotlin data class
      * @throws IllegalArgumentException if the record cannot be used for documents
@@ -48,6 +64,16 @@ public interface UploadRule<U> {
      * merges by key. Clients can change the other components and move the items. They can add or remove an item only while the protected
      * component has its default. If a document still stores such a list as whole values, clients cannot change that list until the server
      * has {@linkplain org.crdt4j.document.RecordList#convert converted} it.
+     *
+     * <p>A path may lead through several lists, maps and nested records. A client can remove what contains an item only while the protected
+     * component has its default. A list without ids stores each item as one value, so let it merge by id, or protect the whole list.
+     *
+     * <p>The rule refuses a write to a protected component even if the value would not change because the server has written a later one. It
+     * also refuses writes to items inside a protected list or map, and writes that use an earlier name of the component.
+     *
+     * <p>The rule cannot tell the deletion of a document from the removal of single fields if the deletion arrives as a state or from a client
+     * of release 0.3.0. If the server has written all protected components since the device last received them, such a deletion is accepted, and
+     * removes the other fields.
      *
      * @param components names of components of the record, with dots for those of nested records and of items: {@code "price"}, {@code
      *     "customer.discount"}, {@code "lines.price"}

@@ -100,10 +100,12 @@ final class OfflineAppsTest {
         Queue<Object> screen = new ConcurrentLinkedQueue<>();
         Consumer<Object> show = screen::add;
 
+        // snippet: offline-screen
         var bobs = bob.space("list/family").<String>movableList("items");
-        bobs.onChange(change -> show.accept(bobs.elements()));
+        bobs.onChange(first -> show.accept(first), change -> show.accept(bobs.elements()));
 
-        ann.space("list/family").<String>movableList("items").add("milk"); // online or not
+        ann.space("list/family").<String>movableList("items").add("milk"); // Bob's screen shows [milk]
+        // end
         until(() -> screen.contains(List.of("milk")));
 
         server.close();
@@ -146,13 +148,11 @@ final class OfflineAppsTest {
         assertEquals(Set.of(), news.set("items").elements());
 
         screen.clear();
-        // snippet: offline-set-aside
         for (SetAsideWork work : ann.sync().setAside()) {
             show.accept(work.space() + ", " + work.reason().kind());
             show.accept(work.read().set("items").elements()); // only what this user has added
             work.discard();
         }
-        // end
         assertEquals(
                 List.of("news, RESET", Set.of("free beer")),
                 screen.stream()

@@ -185,7 +185,6 @@ final class RecipesTest {
         }
     }
 
-    // snippet: recipe-set-aside
     static List<String> notesThatWereNotSent(Spaces device) {
         List<String> lines = new ArrayList<>();
         for (SetAsideWork work : device.sync().setAside()) {
@@ -194,7 +193,6 @@ final class RecipesTest {
         }
         return lines;
     }
-    // end
 
     // snippet: recipe-jwt
     static Authenticator<String> usersOf(JWKSource<SecurityContext> keys, String issuer) {

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets.programs;
+
+// snippet: set-aside-first
+import java.util.concurrent.atomic.AtomicReference;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.SetAsideWork;
+import org.crdt4j.testkit.spaces.TestClient;
+import org.crdt4j.testkit.spaces.TestServer;
+
+public class UnsentNote {
+    public static void main(String[] arguments) {
+        AtomicReference<Access> access = new AtomicReference<>(Access.WRITE);
+        try (TestServer server =
+                TestServer.builder().access((user, space) -> access.get()).start()) {
+            TestClient ann = server.client("ann");
+            Space job = ann.sync("job/1");
+
+            ann.goOffline();
+            var sent = job.sync().confirm(() -> job.set("notes").add("Tile is broken"));
+            access.set(Access.NONE); // the office takes the job away from Ann
+            ann.goOnline();
+            sent.exceptionally(refusal -> null).join();
+
+            for (SetAsideWork work : ann.spaces().sync().setAside()) {
+                System.out.println(work.space() + " " + work.reason().kind()); // prints job/1 NO_ACCESS
+                System.out.println(work.read().set("notes").elements()); // prints [Tile is broken]
+            }
+        }
+    }
+}
+// end
