@@ -132,6 +132,17 @@ public final class ClassHistory {
      * Adds a component. Values that were stored earlier have the default. Replicas that do not know the component yet read the rest of the
      * value, and pass the component on.
      *
+     * <p>A key of a map, an element of a set, and the value of a {@code maxRegister} or {@code minRegister} are compared with others. A replica
+     * has to read all of their components, or two different records would become equal. So an older version can read such a record only while
+     * its added components have their defaults.
+     *
+     * <p>If an older version changes an item of a list without ids in a document, the added components are kept as long as the changed item
+     * resembles the old one. An item that shares few words with the one that it replaces counts as a new item, and gets the defaults. The items
+     * of a list that merges by id always keep all fields.
+     *
+     * <p>If another component had this name first, the two need different fields in a document. So the name of the new field ends with the
+     * component's position in the history, as in {@code age#4}. Use that name in paths and maps.
+     *
      * @param whereAbsent the default, which must have the type of the component; null if the constructor accepts it
      * @return the extended history
      */
@@ -144,6 +155,9 @@ public final class ClassHistory {
 
     /**
      * Removes a component. If other replicas still have it, its values are passed on.
+     *
+     * <p>Do not remove components from a record that is a key of a map, an element of a set, or the value of a {@code maxRegister} or
+     * {@code minRegister}. These are compared with others, and two different records would become equal.
      *
      * @param standIn the value that replicas with the component read in values written from now on
      * @return the extended history

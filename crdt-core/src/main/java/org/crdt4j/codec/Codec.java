@@ -453,6 +453,9 @@ public final class Codec {
          * stored order is the right one, declare a {@link ClassHistory} instead. Running replicas and servers with the wrong order are still
          * refused.
          *
+         * <p>For example, {@code ignoreStoredOrder(100, "tax", "net")} is needed if data had no description yet, and the first program that
+         * opened it had these two components swapped. That program has stored its own order, so the correct one would be refused.
+         *
          * @param id the number of the class
          * @param names its components or fields in the wrong order, as the refusal lists them
          * @throws IllegalArgumentException if there is no name

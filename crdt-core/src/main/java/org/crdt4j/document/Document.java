@@ -86,6 +86,20 @@ public final class Document
     /**
      * Returns a place in this document, to read and change the fields there. The place may be empty.
      *
+     * <p>After {@code renamed("site", "location")}, the path {@code at("location")} does not lead to the field {@code site}. It cannot be
+     * redirected, because a document does not store which record it holds, and another document may have a real field {@code location}. So the
+     * fields of the document decide what a path or a map with the new name does:
+     *
+     * <ul>
+     *   <li>If the document has {@code site}, and only fields that the record has, the name is refused. That also happens in an unrelated
+     *       document that has only such fields. To give that document a field {@code location}, write it before {@code site}, or write it
+     *       through a record of its own.
+     *   <li>If it has {@code site} and other fields, or only fields of the record but no {@code site}, or no field, a separate field
+     *       {@code location} is used, and the log warns once. The new version of the record reads that field too, but the old version does not.
+     *   <li>If it has a field {@code location} already, or no {@code site} and some fields that the record lacks, the field {@code location} is
+     *       used.
+     * </ul>
+     *
      * @param names the names of the nested documents on the path, followed by the name of the field
      * @throws IllegalArgumentException if there is no name, if one is empty, or if there are more than {@link #MAX_DEPTH}; or if a name
      * is the new one of a component that was renamed after {@code ClassHistory.inDocuments()}, and the document holds that component only

@@ -28,6 +28,9 @@ import java.lang.annotation.Target;
  *
  * <p>A document that has stored the component as a register, a list or a movable list keeps its items, and merges them as before until
  * {@link RecordList#convert} is called. The log says so once.
+ *
+ * <p>A write of the enclosing record compares a reference for each item. After an addition, a move or a removal, the next read visits all ids.
+ * Each such list takes two of the {@linkplain Document#MAX_DEPTH levels of nesting} of its document.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD}) // Kotlin puts it on the field

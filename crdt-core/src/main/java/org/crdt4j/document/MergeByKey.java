@@ -16,6 +16,9 @@ import java.lang.annotation.Target;
  *
  * <p>The keys are strings, integers, enums, {@code UUID}s, {@code LocalDate}s, {@code Instant}s or {@code Duration}s, and the map is read in their order. It is stored as a {@link
  * Kind#DOCUMENT} with a field for each key, so {@code at("items", "milk").increment(1)} changes one entry without reading the others.
+ *
+ * <p>Two entries are refused, because the library stores lists of its own like them: a movable list under the key <code>&#64;order</code>, and
+ * certain lists of strings under a key that begins with {@code #copy:}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD}) // Kotlin puts it on the field

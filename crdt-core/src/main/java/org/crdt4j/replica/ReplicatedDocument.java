@@ -37,6 +37,10 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     /**
      * Returns the document as a record, by the policy of its annotations. Parts that have not changed since the last read are the same objects, unless they are mutable.
      *
+     * <p>For this, each stored record, list and map keeps what at most two classes have last read from it, with that version of its fields. A
+     * class with a mutable part, such as an {@code ArrayList} or a {@code var} of Kotlin, is built again by each read. After a change of a map,
+     * the next read visits all of its keys.
+     *
      * @param <R> the record
      * @param type its class; if it is in a named module, that module has to open its package to {@code org.crdt4j.core}
      * @return a record, with defaults for absent fields
@@ -110,6 +114,10 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     /**
      * Writes a record to the document field by field, by the policy of its annotations. This overwrites changes that arrived since the
      * record was read; {@link #update(Class, UnaryOperator)} and {@link #write(Record, Record)} do not.
+     *
+     * <p>A zero, a false and a default are stored too, and in a new record they lose to every concurrent assignment. A record that is stored
+     * already gets its missing defaults with the next write that assigns or adds something in it. A null is stored as an absent field, and loses
+     * in the same way. A record that has only nulls and empty parts keeps one empty field, which {@link #toMap} shows as null or empty.
      *
      * @param record the new content
      * @throws IllegalArgumentException if the record cannot be used, see {@link Policy}, or has a null where none is allowed, or if the

@@ -29,7 +29,6 @@ final class ValuesTest {
 
     record FirstCustomer(String name, int age, String city) {}
 
-    // snippet: values-history
     // released first: record Customer(String name, int age, String city)
     record Customer(String email, String name, String town) {}
 
@@ -38,7 +37,6 @@ final class ValuesTest {
             .added("email", "") // what older values have
             .renamed("city", "town")
             .removed("age", 0); // what older replicas find in new values
-    // end
 
     @Test
     void values_ofTwoVersions() throws Throwable {
