@@ -200,6 +200,22 @@ public final class SpacesBuilder {
      *       work has the reason {@code RESET} and is not sent, and their {@link Space#confirm} fails.
      * </ul>
      *
+     * <p>After a failover to a standby that lacks the last commits, a process that has a space loaded stores its content again. In three cases
+     * it cannot do that, and calls the listener instead:
+     *
+     * <ul>
+     *   <li>The space has changes that were not stored yet, and the failover took longer than the {@linkplain #lease lease}. The process may not
+     *       write under the identity of these changes any more, and drops them.
+     *   <li>The space has unconfirmed changes, and the process has made no successful commit since it loaded the space. It may then have loaded
+     *       the space from the promoted standby. In that case its new changes have the same numbers as its lost ones, and others could not tell
+     *       them apart.
+     *   <li>The lost commit was the deletion of the space. The earlier content is then back, and the listener gets what was written since the
+     *       deletion. Delete the space again.
+     * </ul>
+     *
+     * <p>{@link Spaces#close} also checks whether a failover or a restore has happened, and then acts in the same way. If all changes are
+     * confirmed and the database does not answer within 5 seconds, it returns without that check.
+     *
      * @param listener gets the reason, and a copy of the space with these changes
      */
     public SpacesBuilder onLost(Consumer<? super LostChangesException> listener) {

@@ -183,6 +183,29 @@ final class OfflineAppsTest {
     }
 
     @Test
+    void clientOfTheReadme_reachesAnotherClient() {
+        record Task(String title, boolean done) {}
+        int port = startServer(0).port();
+        URI address = URI.create("ws://127.0.0.1:" + port + "/spaces");
+        Path file = folder.resolve("ann.db");
+        String token = "token-of-ann";
+        // snippet: readme-client
+        try (Spaces device = Spaces.builder("ann")
+                .store(JdbcStore.file(file))
+                .server(address, () -> token)
+                .open()) {
+            Space family = device.space("list/family");
+            family.document("task").update(Task.class, it -> new Task("Roof", it.done())); // online or not
+        }
+        // end
+
+        startClient("ann", port).space("list/family").sync().synced().join();
+        Space bob = startClient("bob", port).space("list/family");
+        bob.sync().synced().join();
+        assertEquals(new Task("Roof", false), bob.document("task").read(Task.class));
+    }
+
+    @Test
     void largeChangesPassTheSockets() {
         int port = startServer(0).port();
         Space ann = startClient("ann", port).space("list/family");

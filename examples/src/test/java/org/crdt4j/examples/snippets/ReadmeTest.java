@@ -20,6 +20,29 @@ final class ReadmeTest {
     }
 
     @Test
+    void document() throws Throwable {
+        try (Replica dublin = Replica.builder("dublin").open();
+                Replica madrid = Replica.builder("madrid").open()) {
+            assertEquals(List.of("Task[title=Chimney, done=true]"), Printed.by(() -> showDocument(dublin, madrid)));
+        }
+    }
+
+    private static void showDocument(Replica dublin, Replica madrid) {
+        // snippet: readme-document
+        record Task(String title, boolean done) {}
+
+        dublin.document("task").write(new Task("Roof", false));
+        dublin.deltasSince(madrid.version()).forEach(madrid::receive);
+
+        dublin.document("task").update(Task.class, it -> new Task("Chimney", it.done())); // at the same time
+        madrid.document("task").update(Task.class, it -> new Task(it.title(), true));
+        madrid.deltasSince(dublin.version()).forEach(dublin::receive);
+
+        System.out.println(dublin.document("task").read(Task.class)); // Task[title=Chimney, done=true]
+        // end
+    }
+
+    @Test
     void listen() throws Throwable {
         assertEquals(
                 List.of("at first []", "SetChange[added=[new], removed=[]]", "SetChange[added=[], removed=[new]]"),

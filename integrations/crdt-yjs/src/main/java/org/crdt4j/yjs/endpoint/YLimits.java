@@ -55,6 +55,27 @@ public final class YLimits {
     /**
      * Sets how much heap a document may take together with the update that is being applied to it. Editors can fill half of that. The updates
      * that are being applied to all documents at one moment share the same amount.
+     *
+     * <p>The length of an update says little about its heap, since two bytes can stand for a map. So the server computes an upper bound for the
+     * heap of each update before it decodes it, and refuses the update whole if that does not fit together with the document.
+     *
+     * <p>The stored size of a document says even less. So the server decodes one stored document at a time, and measures it. If it does not fit
+     * into the {@code memory} of the spaces beside the open documents, it is dropped from the heap again. Its editors wait for room, and
+     * reconnect after the {@code patience} of the spaces. Open documents go on. Smaller ones that still fit are opened, after the documents
+     * before them have been decoded.
+     *
+     * <p>These cases are outside these bounds:
+     *
+     * <ul>
+     *   <li>Edits of Java code and imports are not limited, and each process counts the edits of the others only when it next measures the
+     *       document.
+     *   <li>A stored document is decoded whatever its size, so give all processes the same heap and limits.
+     *   <li>A writer who keeps many large documents open can use up the memory of the spaces, so that further documents have to wait. On a
+     *       replica, nothing limits the sum of the documents.
+     *   <li>The description of a change for listeners takes up to a sixteenth of the heap in addition, for each document that is changing at
+     *       that moment. For a larger one, {@code YChange.types()} throws a {@code LimitExceededException}; the change is stored and passed on
+     *       all the same.
+     * </ul>
      */
     public YLimits withHeapBytes(long bytes) {
         if (bytes < 1) {
