@@ -139,8 +139,8 @@ public final class Space extends RoutedObjects {
      * <p>If devices have written different content while offline, the space keeps what reached the server first, and the other devices repeat
      * the changes of their users on it. Like any change, the content is stored a moment later; {@link #confirm} says when.
      *
-     * <p>On other content, a user's change of a default replaces what the server has in its place, and a field that the user has changed stays
-     * even if the server's content lacks it. If a server fails or stalls while it stores the content of a device, the next server that gets
+     * <p>A repeated change of a default replaces what the server has in its place, and a field that the user has changed stays even if
+     * the server's content lacks it. If a server fails or stalls while it stores the content of a device, the next server that gets
      * other content for that object stores the first content instead. If an upload rule accepts the first content only together with the user's
      * changes, other content has to wait until that device has uploaded again.
      *
