@@ -51,8 +51,8 @@ public interface SetAsideWork {
      *
      * <ul>
      *   <li>The ids of edited items, the keys of removed entries, and the totals of counters that the user has reset.
-     *   <li>A whole object that does not record who has added what, such as a grow-only set, if its unsent changes are from before the first
-     *       sign-in or in a snapshot that release 0.3.0 has written. A counter then shows its total.
+     *   <li>A whole object that does not record who has added what, such as a grow-only set, if its unsent changes are in a snapshot that
+     *       release 0.3.0 has written. A counter then shows its total.
      *   <li>A whole object that the user has changed and that this version of the application cannot read, for example because a newer version
      *       has put a value of a new class into it. The client cannot separate the change from the rest of such an object.
      * </ul>

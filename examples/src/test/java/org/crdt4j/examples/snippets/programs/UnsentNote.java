@@ -14,6 +14,8 @@ public class UnsentNote {
         AtomicReference<Access> access = new AtomicReference<>(Access.WRITE);
         try (TestServer server =
                 TestServer.builder().access((user, space) -> access.get()).start()) {
+            Space office = server.space("job/1");
+            office.confirm(() -> office.register("title").assign("Roof")).join();
             TestClient ann = server.client("ann");
             Space job = ann.sync("job/1");
 
