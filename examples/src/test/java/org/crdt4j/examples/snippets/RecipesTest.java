@@ -91,7 +91,6 @@ final class RecipesTest {
 
     @Test
     void protectedPrice() {
-        // snippet: recipe-test
         try (TestServer server = TestServer.builder()
                 .endpoint(spaces -> withProtectedPrice(spaces))
                 .start()) {
@@ -110,7 +109,6 @@ final class RecipesTest {
             assertEquals(new Job("Roof is fine", 100, false), job.read(Job.class));
             assertEquals(1, ann.spaces().sync().setAside().size());
         }
-        // end
     }
 
     // snippet: recipe-assignments
