@@ -9,11 +9,14 @@ import android.widget.EditText
 import android.widget.LinearLayout
 import android.widget.ListView
 import com.example.shopping.model.Item
+import com.example.shopping.model.Shopping
 import kotlinx.coroutines.Job
 import kotlinx.coroutines.MainScope
 import kotlinx.coroutines.future.await
 import kotlinx.coroutines.launch
-import org.crdt4j.kotlin.snapshots
+import org.crdt4j.kotlin.items
+import org.crdt4j.kotlin.submit
+import org.crdt4j.kotlin.watch
 import org.crdt4j.spaces.Space
 
 // snippet: android-activity
@@ -40,11 +43,14 @@ class ListActivity : Activity() {
     }
 
     private suspend fun show(family: Space) {
-        val items = family.movableList<Item>("items")
-        add.setOnClickListener { items.add(Item(input.text.toString())) } // online or not
-        items.snapshots().collect { all ->
+        val document = family.document("shopping")
+        add.setOnClickListener {
+            val item = Item(input.text.toString())
+            family.submit { document.items(Shopping::items, Item::id).add(item) } // online or not
+        }
+        document.watch<Shopping>().collect { shopping ->
             rows.clear()
-            rows.addAll(all.map { "${it.amount} ${it.title}" })
+            rows.addAll(shopping?.items.orEmpty().map { "${it.amount} ${it.title}" })
         }
     }
 

@@ -2,14 +2,11 @@
 package com.example.shopping
 
 import android.app.Application
-import com.example.shopping.model.Item
 import java.net.URI
 import org.crdt4j.android.AndroidStore
 import org.crdt4j.android.AppSpaces
 import org.crdt4j.android.NetworkChanges
 import org.crdt4j.android.OkHttpNetwork
-import org.crdt4j.codec.Codec
-import org.crdt4j.kotlin.register
 import org.crdt4j.spaces.Spaces
 
 /** What the sign-in of an app provides. The test sets the address. */
@@ -25,7 +22,6 @@ object Account {
 class ShoppingApp : Application() {
     val spaces: AppSpaces = AppSpaces.of {
         Spaces.builder("phone")
-            .codec(Codec.builder().register<Item>(100).build())
             .server(OkHttpNetwork.to(Account.server), Account::token)
             .store(AndroidStore.file(getDatabasePath("spaces.db")))
             .open()

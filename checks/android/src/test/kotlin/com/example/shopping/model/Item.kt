@@ -2,5 +2,10 @@
 // snippet: android-model
 package com.example.shopping.model
 
-data class Item(val title: String, val amount: Int = 1)
+import java.util.UUID
+import org.crdt4j.document.MergeById
+
+data class Item(val title: String, val amount: Int = 1, val id: UUID = UUID.randomUUID())
+
+data class Shopping(@MergeById("id") val items: List<Item> = emptyList())
 // end

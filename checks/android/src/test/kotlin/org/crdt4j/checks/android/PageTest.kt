@@ -11,10 +11,12 @@ import com.example.shopping.ListActivity
 import com.example.shopping.SendJob
 import com.example.shopping.ShoppingApp
 import com.example.shopping.model.Item
+import com.example.shopping.model.Shopping
 import java.util.concurrent.TimeUnit
 import java.util.concurrent.locks.LockSupport
 import org.crdt4j.codec.Codec
-import org.crdt4j.kotlin.register
+import org.crdt4j.kotlin.read
+import org.crdt4j.kotlin.write
 import org.junit.Assert.assertEquals
 import org.junit.Assert.assertFalse
 import org.junit.Assert.assertTrue
@@ -32,17 +34,18 @@ class PageTest {
 
     @Test
     fun list_synchronises_andTheJobSendsWhatWasAddedOffline() {
-        Server(Codec.builder().register<Item>(100).build()).use { server ->
+        Server(Codec.standard()).use { server ->
             Account.server = server.address()
-            val atServer = server.spaces.space("list/family").movableList<Item>("items")
-            atServer.add(Item("tea", 3))
+            val document = server.spaces.space("list/family").document("shopping")
+            document.write(Shopping(listOf(Item("tea", 3))))
+            fun atServer() = document.read<Shopping>().items.map { it.title to it.amount }
 
             val screen = Robolectric.buildActivity(ListActivity::class.java).setup()
             val activity = screen.get()
             val spaces = (activity.application as ShoppingApp).spaces
             until { rowsOf(activity) == listOf("3 tea") }
             add(activity, "milk")
-            until { rowsOf(activity) == listOf("3 tea", "1 milk") && atServer.size() == 2 }
+            until { rowsOf(activity) == listOf("3 tea", "1 milk") && atServer().size == 2 }
             screen.pause().stop()
             until { spaces.whenClosed().isDone }
 
@@ -52,7 +55,7 @@ class PageTest {
             add(activity, "bread")
             screen.pause().stop()
             until { spaces.whenClosed().isDone }
-            assertEquals(2, atServer.size())
+            assertEquals(2, atServer().size)
             assertEquals(1, activity.getSystemService(JobScheduler::class.java)!!.allPendingJobs.size)
 
             Account.isSignedIn = true
@@ -60,7 +63,7 @@ class PageTest {
             assertTrue(job.onStartJob(null))
             until { shadowOf(job).isJobFinished }
             assertFalse(shadowOf(job).isRescheduleNeeded)
-            assertEquals(listOf(Item("tea", 3), Item("milk"), Item("bread")), atServer.snapshot())
+            assertEquals(listOf("tea" to 3, "milk" to 1, "bread" to 1), atServer())
             assertTrue(spaces.whenClosed().isDone)
         }
     }
