@@ -29,7 +29,8 @@ import java.util.List;
  * <ul>
  *   <li>The unsent changes exceed both 16 MiB and four times the size of the space.
  *   <li>One transaction is larger than a message.
- *   <li>A snapshot has merged changes from before the first sign-in.
+ *   <li>A snapshot has merged changes from before the first sign-in. Even without one, changes of that time that were stored together are one
+ *       change.
  *   <li>The changes are dated more than a minute ahead of the server's clock.
  *   <li>The device also has to send data that the server has lost in a restore.
  * </ul>
