@@ -68,6 +68,10 @@ public final class SpacesBuilder {
      * store is that of one device and one user, such as {@code JdbcStore.file(path)}. If it was used without a server, its content goes
      * up and merges with what the server has.
      *
+     * <p>The first start with a server gives the changes in the store an identity of the device. Cursors of texts, read tokens, and the ids of
+     * reservations and of log entries contain the identity, so those that the application has kept from before are not valid afterwards. The
+     * rights of bounded counters go to the server.
+     *
      * @param address of the endpoint, such as {@code wss://example.com/spaces}
      * @param tokens returns a valid token for the server's {@link org.crdt4j.spaces.sync.Authenticator}. It is asked for each connection, and
      *     when the server no longer accepts the last token. It may block; if it throws, it is asked again later
@@ -184,6 +188,34 @@ public final class SpacesBuilder {
     /**
      * Sets what happens when changes of a space are dropped. By default that is logged. {@link Spaces#close} waits for these calls, for
      * the {@linkplain #patience patience} or ten seconds, whichever is longer.
+     *
+     * <p>At a client, the listener is called when a space is revoked or deleted at the server, and in these cases:
+     *
+     * <ul>
+     *   <li>The database of the server is restored, and the user may only read. The space goes back to the backup, since the client cannot
+     *       upload what that lacks.
+     *   <li>The database is restored, and the space was deleted and written again since the backup. The space goes back to the backup at all
+     *       clients. Each of them sets aside what it has written since the deletion, and the reason is {@code FENCED}.
+     *   <li>Two programs use one file, and the other one deletes a space from it. Changes that this program has not stored yet are set aside.
+     *       After a revocation they are revoked work, the reason is {@code REVOKED}, and their {@link Space#confirm} succeeds. Otherwise the
+     *       work has the reason {@code RESET} and is not sent, and their {@link Space#confirm} fails.
+     * </ul>
+     *
+     * <p>After a failover to a standby that lacks the last commits, a process that has a space loaded stores its content again. In three cases
+     * it cannot do that, and calls the listener instead:
+     *
+     * <ul>
+     *   <li>The space has changes that were not stored yet, and the failover took longer than the {@linkplain #lease lease}. The process may not
+     *       write under the identity of these changes any more, and drops them.
+     *   <li>The space has unconfirmed changes, and the process has made no successful commit since it loaded the space. It may then have loaded
+     *       the space from the promoted standby. In that case its new changes have the same numbers as its lost ones, and others could not tell
+     *       them apart.
+     *   <li>The lost commit was the deletion of the space. The earlier content is then back, and the listener gets what was written since the
+     *       deletion. Delete the space again.
+     * </ul>
+     *
+     * <p>{@link Spaces#close} also checks whether a failover or a restore has happened, and then acts in the same way. If all changes are
+     * confirmed and the database does not answer within 5 seconds, it returns without that check.
      *
      * @param listener gets the reason, and a copy of the space with these changes
      */
