@@ -9,7 +9,6 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
@@ -109,12 +108,12 @@ final class Round {
                 if (track.heldBack.refusedContent().isEmpty()) { // or the next start would not send it
                     client.cursors.move(track, track.cursor.withSentUpTo(position));
                 }
-                loaded.allSent();
+                loaded.retrySnapshot();
             }
             return false;
         });
         if (isAhead) { // a read-only client may not upload lost data, so it starts again
-            restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
+            restart(DropCause.RESTORED, Reasons.RESTORED);
         } else if (!upload[0].parts().isEmpty()) {
             track.upload(upload[0], server); // with the changes made during the planning
             if (server.isEmpty()) {
@@ -225,7 +224,7 @@ final class Round {
 
     private void apply(Frame.State answer) {
         if (track.isDenied) {
-            client.shelf.load(); // another program may have set work aside since the revocation
+            client.setAsideStore.load(); // another program may have set work aside since the revocation
         }
         Cursor before = track.cursor;
         VersionVector known = answer.keepsSigned() ? before.signed().version() : VersionVector.empty();
@@ -242,9 +241,9 @@ final class Round {
             }
             List<Work> returned = answer.verdict() == Frame.Verdict.READ_ONLY
                     ? List.of()
-                    : client.shelf.putBack(track, loaded, answer.generation());
+                    : client.setAsideStore.putBack(track, loaded, answer.generation());
             after(loaded.confirmation(), () -> {
-                client.shelf.discard(returned);
+                client.setAsideStore.discard(returned);
                 finish(answer, server);
             });
             return true;
@@ -254,7 +253,7 @@ final class Round {
     private void finish(Frame.State answer, VersionVector server) {
         HeldBlocks.discard(client, track);
         track.heldBack.answered(track, server);
-        client.shelf.followSteps(track);
+        client.setAsideStore.followSteps(track);
         boolean hasGoneBack = track.server != null && !server.covers(track.server);
         boolean mayWrite = answer.verdict() != Frame.Verdict.READ_ONLY;
         boolean isRefusal = mayWrite && answer.verdict() != Frame.Verdict.WRITABLE;
@@ -281,7 +280,7 @@ final class Round {
         track.server = server;
         track.mayWrite = mayWrite;
         SyncReason refusalOfWork = mayWrite ? Reasons.CANNOT_RETURN : Reasons.READ_ONLY;
-        track.refusalOfWork = client.shelf.awaitsAccess(track.space) ? refusalOfWork : null;
+        track.refusalOfWork = client.setAsideStore.awaitsAccess(track.space) ? refusalOfWork : null;
         track.isDenied = false;
         track.hasSynced = true;
         if (!(track.phase() instanceof Phase.Paused)
@@ -321,8 +320,8 @@ final class Round {
             }
             switch (why) {
                 case NO_ACCESS -> deny();
-                case DELETED -> restart(SpaceHost.Cause.DELETED, Reasons.DELETED);
-                case RESTORED -> restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
+                case DELETED -> restart(DropCause.DELETED, Reasons.DELETED);
+                case RESTORED -> restart(DropCause.RESTORED, Reasons.RESTORED);
                 case TOO_MANY -> pause(Objects.requireNonNullElse(explanation, Reasons.TOO_MANY_SPACES));
                 case LATER -> pause(Objects.requireNonNullElse(explanation, Reasons.LATER));
             }
@@ -334,7 +333,7 @@ final class Round {
     private void deny() {
         boolean isDropped = !track.cursor.signed().version().isEmpty();
         if (isDropped) {
-            client.tracks.drop(track, SpaceHost.Cause.REVOKED, Reasons.NO_ACCESS);
+            client.tracks.drop(track, DropCause.REVOKED, Reasons.NO_ACCESS);
         }
         /* Access may have been granted between the request and a later call, so that call gets a request of its own. */
         track.isOutdated = track.receipts.failWaiting(Reasons.NO_ACCESS, isDropped ? Long.MAX_VALUE : lastCaller);
@@ -342,7 +341,7 @@ final class Round {
     }
 
     /* Those who only wait for the server's state go on waiting, unless changes were lost. */
-    private void restart(SpaceHost.Cause cause, SyncReason reason) {
+    private void restart(DropCause cause, SyncReason reason) {
         boolean hasLoss = track.hasUnsent();
         client.tracks.drop(track, cause, reason);
         if (hasLoss) {
@@ -378,7 +377,7 @@ final class Round {
         }
         try {
             step.run();
-        } catch (Step.Postponed postponed) {
+        } catch (ReissueStep.Postponed postponed) {
             track.startOver();
             pause(Reasons.OTHER_PROGRAM);
             client.rounds.ended(this, false);

@@ -70,7 +70,7 @@ final class UploadParts {
 
     /* Returns nothing if it has changed the queue. The log shows that only once the lock of the replica is free. */
     private Optional<UploadPlan> tryToPlan() {
-        Step.dropUnfinished(backlog);
+        ReissueStep.dropUnfinished(backlog);
         HeldBack.giveUpMissing(backlog);
         Originals.dropSettled(backlog);
         track.heldBack.forgetContentIn(backlog.droppedContent());
@@ -84,12 +84,14 @@ final class UploadParts {
         return switch (Refusals.holdBack(backlog, tooLarge, reason)) {
             case TAKEN -> Optional.empty();
             case IN_ORDER -> Optional.of(parts(false));
-            case NOT_IN_THE_WAY -> {
-                track.refuse(reason);
-                yield Optional.of(UploadPlan.nothing(track.edits.get()));
-            }
+            case NOT_IN_THE_WAY -> Optional.of(refused(reason));
             case INSEPARABLE -> keepDiscarded() ? Optional.empty() : Optional.of(parts(true));
         };
+    }
+
+    private UploadPlan refused(SyncReason reason) {
+        track.refuse(reason);
+        return UploadPlan.nothing(track.edits.get());
     }
 
     private boolean keepDiscarded() {
@@ -99,7 +101,7 @@ final class UploadParts {
                     Level.WARNING,
                     "discarded work of space ''{0}'' cannot be separated from the other changes, and is held back again: call reset() to give it up",
                     track.space);
-            client.shelf.describe(work.in(Work.Place.HELD_BACK));
+            client.setAsideStore.describe(work.in(Work.Place.HELD_BACK));
         }
         return !discarded.isEmpty();
     }
@@ -120,6 +122,11 @@ final class UploadParts {
                     track.form == UploadForm.STATE
                             ? log.uploadOfState(base, partBytes, wholeBytes)
                             : log.upload(base, partBytes, wholeBytes, backlog::stored));
+        }
+        /* The parts of a state divide transactions, so the server gets none of them unless it can take all. */
+        int longest = parts.stream().mapToInt(part -> part.length).max().orElse(0);
+        if (!isAsMade && (isState || backlog.waiting.isEmpty()) && longest > client.connection.maxMessageBytes()) {
+            return refused(tooLarge(client, longest));
         }
         Set<ReplicaId> due = isState || !included.isEmpty() ? Set.of() : track.heldBack.due(backlog);
         List<byte[]> attempt = due.isEmpty() ? List.of() : asMade(backlog.without(due));

@@ -27,8 +27,9 @@ import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.DeadlineMarks;
-import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.memory.HeapBudget;
+import org.crdt4j.spaces.memory.Share;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.MemoryFullException;
@@ -46,13 +47,19 @@ public final class LoadedSpaces {
     /* Closing must not wait long for a store that has confirmed everything and does not answer now. */
     private static final long LAST_RENEWAL_SECONDS = 5;
 
+    /* The load of a smaller log never waits for other loads. */
+    private static final int LARGE_LOG_BYTES = 64 << 10;
+
     private static final long RECOVERY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long LISTENERS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    public final HeapBudget budget;
     public final Cache<String, LoadedSpace> cache;
     public final Writer writer;
     public final Reader reader;
-    public final LargeCopies largeCopies;
+
+    /** Keeps large downloads from being encoded while a large snapshot is made. The heap that is enough for one may not be enough for both. */
+    public final Share largeEncodings;
 
     /** Null for the store of a device, and for a store that cannot keep deadlines. */
     public final @Nullable DeadlineMarks deadlines;
@@ -65,6 +72,7 @@ public final class LoadedSpaces {
     private final Losses losses;
     private final PendingCalls calls;
     private final Wiring wiring;
+    private final LoadedSpace.Context context;
     private final List<Consumer<String>> replacementListeners = new CopyOnWriteArrayList<>();
     private final Set<String> densePrefixes = new CopyOnWriteArraySet<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -78,22 +86,27 @@ public final class LoadedSpaces {
         this.threads = threads;
         this.diagnostics = diagnostics;
         this.wiring = wiring;
-        losses = new Losses(settings.onLost(), this::dropped, threads.callbacks, diagnostics);
-        largeCopies = new LargeCopies(settings.memory());
+        losses = new Losses(settings.onLost(), wiring::dropped, threads.callbacks, diagnostics);
+        budget = settings.budget();
+        largeEncodings = budget.newLargeEncodings();
         calls = new PendingCalls(threads.callbacks);
         cache = new Cache<>(
-                new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),
+                new Cache.Limits(settings.idle(), Integer.MAX_VALUE, budget.memory(), settings.patience()),
                 new Loader());
         deadlines = !settings.keepsEmptyObjects() && store.keepsDeadlines() ? deadlinesOf(settings) : null;
         writer = new Writer(settings, leases, cache, deadlines, diagnostics, this::refreshSoon);
         reader = new Reader(store, cache, writer, threads.readers, diagnostics);
-    }
-
-    /* A deletion is in the feed by itself. On a device, the feed tells other programs of commits. */
-    private void dropped(LostChangesException loss) {
-        if (loss.reason() == Reason.FENCED && !settings.isClient()) {
-            reader.droppedReads.add(loss.space());
-        }
+        context = new LoadedSpace.Context(
+                settings,
+                store,
+                cache,
+                threads.callbacks,
+                calls,
+                diagnostics,
+                losses,
+                wiring,
+                deadlines,
+                writer::request);
     }
 
     private static DeadlineMarks deadlinesOf(Settings settings) {
@@ -196,6 +209,13 @@ public final class LoadedSpaces {
         return !isClosed.getAndSet(true);
     }
 
+    /** Begins a last renewal of the lease, for which {@link #storeAll} waits. It shows whether a restore has lost changes of loaded spaces. */
+    public void checkForRestore() {
+        if (!cache.values().isEmpty()) {
+            lastRenewal = writer.renewLast();
+        }
+    }
+
     /**
      * Waits until all changes are stored or dropped, and refuses further ones. A loss in one space does not end the wait for the others.
      *
@@ -203,9 +223,6 @@ public final class LoadedSpaces {
      */
     public @Nullable LostChangesException storeAll() {
         try {
-            if (!settings.isClient() && !cache.values().isEmpty()) {
-                lastRenewal = writer.renewLast();
-            }
             LostChangesException first = awaitAll(); // while spaces can still be replaced, as after a failover
             awaitLastRenewal();
             awaitRecovery();
@@ -315,12 +332,12 @@ public final class LoadedSpaces {
         if (!isOverfull()) {
             return true;
         }
-        diagnostics.overfull(cache.bytes(), settings.memory());
+        diagnostics.overfull(cache.bytes(), budget.memory());
         return false;
     }
 
     private boolean isOverfull() {
-        return cache.bytes() - settings.memory() > settings.memory() / 2 && cache.size() > 1;
+        return budget.isOverfull(cache.bytes()) && cache.size() > 1;
     }
 
     /* Changes that were dropped earlier are reported to onLost only. */
@@ -332,26 +349,36 @@ public final class LoadedSpaces {
     }
 
     private final class Loader implements Cache.Source<String, LoadedSpace> {
-        private final LoadTurns turns = new LoadTurns(store, settings.memory(), settings.patience());
+        private final Share loads = budget.newLoads();
 
+        /* The cache can count a space only when its log is in the heap, so many loads at once would exhaust the heap before any of them waits for room. */
         @Override
         public Subscription awaitTurn(String space) {
-            return turns.await(space);
+            /* A load that meets no other takes the whole share, and so need not ask the store for its size. */
+            long bytes = loads.tryTakeInTurn(loads.capacity()) ? loads.capacity() : awaitPart(space);
+            return () -> loads.release(bytes);
+        }
+
+        /* Returns the bytes that it has taken. */
+        private long awaitPart(String space) {
+            long size = store.size(space);
+            long bytes = size < LARGE_LOG_BYTES ? 0 : Math.min(size, loads.capacity());
+            try {
+                if (loads.take(bytes, settings.patience())) {
+                    return bytes;
+                }
+            } catch (InterruptedException interruption) {
+                Thread.currentThread().interrupt();
+                throw new StoreException("interrupted before space '" + space + "' was loaded", interruption);
+            }
+            throw new StoreException(
+                    "space '" + space + "' has waited " + settings.patience() + " for the loads of other large spaces",
+                    null);
         }
 
         @Override
         public LoadedSpace create(String space) {
-            return new LoadedSpace(
-                    space,
-                    settings,
-                    cache,
-                    threads.callbacks,
-                    calls,
-                    diagnostics,
-                    losses,
-                    wiring,
-                    deadlines,
-                    writer::request);
+            return wiring.newSpace(space, context);
         }
 
         @Override
@@ -360,14 +387,9 @@ public final class LoadedSpaces {
             String space = loaded.name();
             Store.Head written = held.lastWritten(space);
             LogRead read = read(held, space, written);
-            /* A device gets new identities with each start, and has no clients that could confuse its generations. */
-            Generation generation = settings.isClient()
-                    ? new Generation(read.head.generation(), 0)
-                    : Generation.of(store, space, read.head);
             BooleanSupplier filling =
                     isDense(space) ? () -> loaded.fillInTurn(read) : () -> loaded.fillAsEstimated(read, admit);
-            loaded.load(store, held, read, generation, written != null || settings.isClient(), before, filling);
-            wiring.loaded(loaded);
+            loaded.load(held, read, written != null, before, filling);
             diagnostics.loads.increment();
         }
 
@@ -399,8 +421,8 @@ public final class LoadedSpaces {
             Throwable cause = diagnostics.writeFailure();
             return cause != null
                     ? new StoreException("the memory is full of changes that the store has not confirmed", cause)
-                    : new MemoryFullException("the spaces that are in use or have listeners fill the "
-                            + settings.memory() + " bytes of memory: close listeners, or allow more with memory(...)");
+                    : new MemoryFullException("the spaces that are in use or have listeners fill the " + budget.memory()
+                            + " bytes of memory: close listeners, or allow more with memory(...)");
         }
 
         @Override

@@ -10,8 +10,6 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.spaces.loaded.DeviceLog;
-import org.crdt4j.spaces.loaded.LastChanges;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.store.Store;
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The application may change the loaded copy until that is closed. The store refuses these changes, so they become further pieces of work.
  * The queue of its track owns this, except where a method says otherwise.
  */
-final class Departure implements LastChanges.Keeper {
+final class SpaceDeletion implements LastChanges.Keeper {
 
     /**
      * What was taken from the loaded copy.
@@ -48,10 +46,10 @@ final class Departure implements LastChanges.Keeper {
     /* the number of the last change of the copy when the changes were taken */
     private long lastChange;
 
-    private Shelf.@Nullable Edit stored;
+    private SetAsideStore.@Nullable Edit stored;
 
-    /** Prepares the departure of a space of which the server has some version. */
-    Departure(Client client, Track track, SyncReason reason, VersionVector atServer) {
+    /** Prepares the deletion of a space of which the server has some version. */
+    SpaceDeletion(Client client, Track track, SyncReason reason, VersionVector atServer) {
         this.client = client;
         this.track = track;
         this.reason = reason;
@@ -77,16 +75,16 @@ final class Departure implements LastChanges.Keeper {
     private boolean tryToDelete(LoadedSpace loaded) {
         Taken now = ReplicaLog.of(loaded.replica()).atomically(() -> {
             Taken found = take(loaded);
-            lastChange = loaded.lastChanges().lastNumber();
+            lastChange = DeviceSpace.of(loaded).lastChanges.lastNumber();
             return found;
         });
         taken = now;
         if (now.head.generation() != loaded.generation().number()) {
             return true;
         }
-        stored = client.shelf.replaceSpace(track, now.head, now.version, reason, now.changes);
+        stored = client.setAsideStore.replaceSpace(track, now.head, now.version, reason, now.changes);
         if (stored != null && reason.kind() == SyncReason.Kind.NO_ACCESS) {
-            loaded.lastChanges().keptUpTo(lastChange);
+            DeviceSpace.of(loaded).lastChanges.keptUpTo(lastChange);
         }
         return stored != null;
     }
@@ -98,7 +96,7 @@ final class Departure implements LastChanges.Keeper {
         if (rest.head.generation() != loaded.generation().number()) {
             /* Another program has deleted the space, and has set aside all that was stored. */
             OwnChanges.Sources none = noSources(client, track.space);
-            return new Taken(rest.head, loaded.storedVersion(), track.sentEdits, OwnChanges.NONE, none);
+            return new Taken(rest.head, DeviceSpace.of(loaded).storedVersion(), track.sentEdits, OwnChanges.NONE, none);
         }
         VersionVector before = replica.version();
         LogRead.Refused unused = rest.applyTo(replica); // what another program has stored
@@ -108,8 +106,8 @@ final class Departure implements LastChanges.Keeper {
                 && last.version.equals(replica.version())) { // taking the changes again might make events again
             return new Taken(rest.head, last.version, last.edits, last.changes, last.sources);
         }
-        OwnChanges.Sources sources = new DeviceLog(store, loaded, client.spaces.settings())
-                .sources(UnsentNotes.read(store, track.space, atServer));
+        OwnChanges.Sources sources =
+                DeviceSpace.of(loaded).readLog().sources(UnsentNotes.read(store, track.space, atServer));
         OwnChanges changes = client.tracks.hasOwnEvents(track, atServer, replica.version())
                 ? OwnChanges.since(replica, atServer.meet(replica.version()), sources)
                 : OwnChanges.NONE;
@@ -126,9 +124,9 @@ final class Departure implements LastChanges.Keeper {
         Taken last = taken;
         track.editsSetAside = last == null ? Track.NO_EDIT : last.edits;
         if (stored == null) {
-            client.shelf.load(); // the work that the other program has set aside
+            client.setAsideStore.load(); // the work that the other program has set aside
         } else {
-            client.shelf.show(stored);
+            client.setAsideStore.show(stored);
         }
     }
 
@@ -176,7 +174,7 @@ final class Departure implements LastChanges.Keeper {
             Client client, String space, int generationOnDevice, Replica copy, VersionVector stored) {
         Late late = Late.of(copy, stored, noSources(client, space));
         return store(client, space, () -> {
-            OptionalInt revoked = client.shelf.revokedAt(space, generationOnDevice);
+            OptionalInt revoked = client.setAsideStore.revokedAt(space, generationOnDevice);
             SyncReason reason = revoked.isPresent() ? Reasons.NO_ACCESS : Reasons.DROPPED_BY_ANOTHER;
             return late.keep(client, space, reason, revoked.orElse(-1));
         });
@@ -215,7 +213,7 @@ final class Departure implements LastChanges.Keeper {
         /** Sets them aside, and returns whether they await access. */
         boolean keep(Client client, String space, SyncReason reason, int generation) {
             if (!changes.objects().isEmpty()) {
-                client.shelf.keep(space, key, reason, generation, changes);
+                client.setAsideStore.keep(space, key, reason, generation, changes);
             }
             return reason.kind() == SyncReason.Kind.NO_ACCESS;
         }
