@@ -58,7 +58,7 @@ final class FollowerDatabase implements FollowerQueue.Steps {
         kind = inTransaction(false, session -> Database.of(session.connection()));
         boolean isPostgres = kind == Database.POSTGRESQL;
         file = isPostgres ? "" : inTransaction(false, SqliteTurns::fileOf);
-        names = inTurn(session -> FollowerTables.findOrCreate(session, kind, schema));
+        names = inTransaction(isPostgres, session -> FollowerTables.findOrCreate(session, kind, schema));
         storesAllText = !isPostgres
                 || Postgres.storesAllText(
                         inTransaction(true, session -> session.text("select current_setting('server_encoding')")));

@@ -76,7 +76,8 @@ final class FollowerQueue {
         this.tables = tables;
         this.steps = steps;
         this.store = store;
-        String stored = steps.write(session -> tables.register(session, prefix));
+        String stored = steps.read(tables::findPrefix) // on SQLite, a write would wait for a running handler
+                .orElseGet(() -> steps.write(session -> tables.register(session, prefix)));
         if (!stored.equals(prefix)) {
             throw new IllegalStateException("the follower '" + name + "' has followed the prefix '" + stored
                     + "', so it would miss earlier changes under '" + prefix + "': give it a new name");

@@ -4,6 +4,7 @@ package org.crdt4j.jdbc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,10 @@ final class FollowerOnSqliteTest extends FollowerCases {
                 Fixtures.await("the follower waits to write", () -> isIn(waiting, FollowerDatabase.class, "write"));
             }
             followers.forEach(each -> assertEquals(1, each.lag().waiting()));
+            SpaceFollower.builder("a", spaces, reports)
+                    .timeout(Duration.ofMillis(1)) // a follower that has run before starts without a write
+                    .start((space, connection) -> {})
+                    .close();
         } finally {
             gate.complete(null);
         }
