@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.crdt4j.faults.DeadlineScenarios;
 import org.crdt4j.faults.Line;
@@ -101,6 +102,26 @@ final class DeadlinesTest extends DeadlineScenarios {
         assertEquals(1, server.space("ann").set("cart").size());
 
         pass(DAY.multipliedBy(4));
+        round(server);
+
+        assertEquals(0, inStore("ann").set("cart").size());
+    }
+
+    @Test
+    void cartOfAKilledProcess_getsItsDeadlineAtTheVisitForAnEarlierChange() {
+        UnaryOperator<SpacesBuilder> settings = builder -> timed(builder).timeToLive("cart", Duration.ofSeconds(240));
+        abandonCarts(new Line(processes.store), settings, List.of("ann"));
+        pass(Duration.ofSeconds(60));
+        killAfterAChange(processes.start(settings));
+        pass(Duration.ofSeconds(200));
+        Running server = processes.start(settings);
+        round(server);
+        assertEquals(2, inStore("ann").set("cart").size());
+        long latest = Instant.parse("2030-01-01T00:05:30Z").toEpochMilli(); // a later mark would replace the right one
+        deadlinesOf("ann")
+                .forEach(mark -> assertTrue(Long.parseLong(mark.name().split("/", -1)[2], 16) <= latest, mark.name()));
+
+        pass(Duration.ofSeconds(70));
         round(server);
 
         assertEquals(0, inStore("ann").set("cart").size());

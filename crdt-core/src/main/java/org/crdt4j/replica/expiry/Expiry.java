@@ -20,7 +20,6 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
-import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaCounters;
 import org.crdt4j.replica.store.ReplicaSettings;
@@ -49,7 +48,6 @@ public final class Expiry implements Upkeep {
     private static final double SPREAD = 7;
 
     private final ReplicaSettings settings;
-    private final ObjectStore objects;
     private final LocalIdentity identity;
     private final ReplicaCounters counters;
     private final Received received;
@@ -94,7 +92,6 @@ public final class Expiry implements Upkeep {
             long notesKeptMillis,
             boolean isHosted) {
         this.settings = state.settings();
-        this.objects = state.objects();
         this.identity = state.identity();
         this.counters = state.counters();
         this.received = state.received();
@@ -167,13 +164,12 @@ public final class Expiry implements Upkeep {
 
     /** Lets those objects count from a time by which all changes so far are known to have been made. */
     public void recordAges(long madeByMillis) {
-        lifetimes.forEach(lifetime -> lifetime.recordMadeBy(now(), madeByMillis));
-        for (ObjectEntry<?, ?, ?> entry : objects.startingWith("").toList()) {
-            Lifetime lifetime = lifetimeOf(entry);
-            if (lifetime != null) {
-                lifetime.changed(entry, now(), false);
+        for (Lifetime lifetime : lifetimes) { // first, since a host stores the next deadline with each event
+            if (lifetime.hasUnrecorded(now())) {
+                lifetime.countFrom(now(), madeByMillis);
             }
         }
+        lifetimes.forEach(lifetime -> lifetime.recordMadeBy(madeByMillis));
     }
 
     private void age(LeaseAging aging) {

@@ -162,9 +162,17 @@ final class Lifetime {
         return !unrecorded.isEmpty();
     }
 
-    /** Records that all changes so far were made by some time. The caller has to pass the objects to {@link #changed} again. */
-    void recordMadeBy(long now, long millis) {
-        if (hasUnrecorded(now)) {
+    /** Lets all objects expire at the latest as if they were changed at some time, which no change so far is after. */
+    void countFrom(long now, long millis) {
+        long end = now + Math.max(0, nanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, time.millis() - millis)));
+        for (String name : List.copyOf(deadlines.keys())) {
+            deadlines.set(name, Math.min(end, deadlines.of(name)), false);
+        }
+    }
+
+    /** Records that the changes without an age were made by some time. */
+    void recordMadeBy(long millis) {
+        if (!unrecorded.isEmpty()) {
             ages.record(unrecorded, Math.min(millis, time.millis()));
             unrecorded = VersionVector.empty();
         }
