@@ -176,26 +176,24 @@ public final class InitialContent {
      *
      * @throws org.crdt4j.error.CrdtException if the upload cannot be applied
      */
-    public List<Event> contentIn(byte[] upload, Predicate<ReplicaId> mayWrite) {
-        return contentIn(log.check(upload, mayWrite));
+    public List<Event> contentIn(CheckedUpload upload) {
+        return contentIn(upload.pushes());
     }
 
     /** Returns the initial content in work that was set aside, as far as it is still one push for each object. */
     public List<Event> contentInWork(List<byte[]> messages) {
-        return contentIn(messages).stream()
+        List<Message.AnyPush> pushes = messages.stream()
+                .flatMap(message -> PushJoin.pushesIn(state.codec().decode(MessageFormat.INSTANCE, message)).stream())
+                .toList();
+        return contentIn(pushes).stream()
                 .filter(content ->
                         state.codec().decode(MessageFormat.INSTANCE, content.message()) instanceof Message.Push)
                 .toList();
     }
 
-    private List<Event> contentIn(List<byte[]> messages) {
+    private List<Event> contentIn(List<Message.AnyPush> all) {
         Map<ReplicaId, List<Message.AnyPush>> pushes = new TreeMap<>();
-        for (byte[] message : messages) {
-            for (Message.AnyPush push : PushJoin.pushesIn(state.codec().decode(MessageFormat.INSTANCE, message))) {
-                pushes.computeIfAbsent(push.origin(), origin -> new ArrayList<>())
-                        .add(push);
-            }
-        }
+        all.forEach(push -> pushes.computeIfAbsent(push.origin(), origin -> new ArrayList<>()).add(push));
         List<Event> content = new ArrayList<>();
         pushes.forEach((origin, own) -> {
             if (isContent(origin) && !pushes.containsKey(InitialIds.withdrawalOf(origin))) {

@@ -55,7 +55,6 @@ import org.crdt4j.replica.journal.Recovery;
 import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.listen.Backlog;
 import org.crdt4j.replica.listen.Listeners;
-import org.crdt4j.replica.queue.ServerReplay;
 import org.crdt4j.replica.repair.ClockCorrection;
 import org.crdt4j.replica.repair.Mending;
 import org.crdt4j.replica.repair.Reconciliation;
@@ -74,7 +73,6 @@ import org.crdt4j.replica.unreadable.KnownTypes;
 import org.crdt4j.replica.unreadable.TypeConflicts;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.crdt4j.replica.upkeep.Upkeep;
-import org.crdt4j.replica.upload.Review;
 import org.crdt4j.replica.upload.Uploads;
 import org.crdt4j.replica.write.ObjectLookup;
 import org.crdt4j.replica.write.ReplicaLock;
@@ -978,10 +976,19 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return unreadable.types();
     }
 
-    Review review(List<byte[]> checked, VersionVector confirmed, boolean reissues) {
-        Review.Separation separation =
-                reissues ? new ServerReplay(state, replicaLock, unreadable.types()) : Review.Separation.NONE;
-        return new Review(state, replicaLock, unreadable.types(), checked, confirmed, separation);
+    ReplicaLock lock() {
+        return replicaLock;
+    }
+
+    UnreadableObjects unreadableObjects() {
+        return unreadable;
+    }
+
+    /* Receives a message whatever its timestamps are. The caller holds the lock. */
+    Reaction receiveTrusted(Incoming message) {
+        Reaction[] reaction = new Reaction[1];
+        state.settings().clock().acceptingAnyTime(() -> reaction[0] = protocol().reception.receive(message));
+        return reaction[0];
     }
 
     /** Returns the state, for tests and for the classes that serve crdt-spaces. */

@@ -46,8 +46,8 @@ import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.crdt4j.replica.upload.EmptyEvents;
 import org.crdt4j.replica.upload.PushJoin;
 import org.crdt4j.replica.upload.UploadCheck;
+import org.crdt4j.replica.upload.UploadDeltas;
 import org.crdt4j.replica.upload.Uploads;
-import org.crdt4j.replica.upload.ValueSizes;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 
@@ -379,13 +379,16 @@ public final class ReplicaLog {
     private List<byte[]> receive(List<byte[]> messages) {
         state.settings().clock().acceptingAnyTime(() -> {
             for (byte[] message : messages) {
-                List<Refusal> refusals = reception.apply(message).refusals();
-                if (!refusals.isEmpty()) {
-                    throw refusals.get(0).reason();
-                }
+                throwRefusal(reception.apply(message));
             }
         });
         return messages;
+    }
+
+    static void throwRefusal(Reaction reaction) {
+        if (!reaction.refusals().isEmpty()) {
+            throw reaction.refusals().get(0).reason();
+        }
     }
 
     /**
@@ -459,7 +462,7 @@ public final class ReplicaLog {
         Objects.requireNonNull(mayWrite, "mayWrite");
         return lock.changing(
                 () -> {
-                    List<byte[]> accepted = receive(checked(messages, mayWrite));
+                    List<byte[]> accepted = CheckedUpload.of(replica, messages, mayWrite).apply();
                     if (!accepted.isEmpty()) {
                         log.accept(accepted);
                     }
@@ -468,24 +471,16 @@ public final class ReplicaLog {
                 true);
     }
 
-    /**
-     * Returns by how many bytes an upload would make the values of its objects smaller, which is negative if they would grow. It changes
-     * nothing, visits the whole of these objects under the lock, and throws like {@link #receiveWhole}.
-     */
-    public long bytesFreedBy(List<byte[]> upload, Predicate<ReplicaId> mayWrite) {
-        return lock.reading(() -> ValueSizes.freedBy(checked(upload, mayWrite), state, unreadable));
-    }
-
-    /** Throws like {@link #receiveWhole}, but changes nothing. Returns the messages with what is new in an upload. */
+    /** Decodes and checks an upload. It throws like {@link #receiveWhole}, but changes nothing. */
     @InternalApi
-    public List<byte[]> check(byte[] upload, Predicate<ReplicaId> mayWrite) {
-        return lock.reading(() -> checked(List.of(upload), mayWrite));
+    public CheckedUpload check(byte[] upload, Predicate<ReplicaId> mayWrite) {
+        return CheckedUpload.of(replica, List.of(upload), mayWrite);
     }
 
     /** Returns the events of an upload that have a type or a class which is not known here. */
     @InternalApi
     public CausalContext unreadableIn(byte[] upload) {
-        return lock.reading(() -> new UploadCheck(state, unreadable, origin -> false).unreadableIn(upload));
+        return lock.reading(() -> new UploadCheck(state, unreadable, origin -> false, new UploadDeltas(state.settings())).unreadableIn(upload));
     }
 
     /** Returns the last event of each origin in an upload. Takes no lock, and decodes no content. */
@@ -537,15 +532,6 @@ public final class ReplicaLog {
     /** Returns the messages that {@link #toStableForm} was given. Takes no lock. */
     public List<byte[]> fromStableForm(Iterator<byte[]> parts) {
         return StableForm.read(parts, state.codec());
-    }
-
-    List<byte[]> checked(List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
-        try {
-            return new UploadCheck(state, unreadable, mayWrite).accepted(messages);
-        } catch (CrdtException refusal) {
-            state.counters().refused(refusal);
-            throw refusal;
-        }
     }
 
     /**

@@ -9,14 +9,12 @@ import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.upload.Review;
 import org.crdt4j.replica.upload.Trial;
 
@@ -31,26 +29,13 @@ public final class UploadReview {
     public static final int MAX_REFUSALS = Review.MAX_REFUSALS;
 
     private final Replica replica;
+    private final CheckedUpload upload;
     private final Review review;
 
-    UploadReview(Replica replica, Review review) {
+    UploadReview(Replica replica, CheckedUpload upload, Review review) {
         this.replica = replica;
+        this.upload = upload;
         this.review = review;
-    }
-
-    /**
-     * Checks an upload as {@link ReplicaLog#receiveWhole} does, and changes nothing.
-     *
-     * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
-     * @param reissues whether the client issues its later entries again without a refused one
-     * @throws org.crdt4j.error.CrdtException if the upload could not be applied
-     */
-    public static UploadReview begin(
-            Replica replica, byte[] upload, Predicate<ReplicaId> mayWrite, VersionVector confirmed, boolean reissues) {
-        ReplicaLog log = ReplicaLog.of(replica);
-        return new UploadReview(
-                replica,
-                log.atomically(() -> replica.review(log.checked(List.of(upload), mayWrite), confirmed, reissues)));
     }
 
     /**
@@ -78,18 +63,20 @@ public final class UploadReview {
     /**
      * Applies the upload, of which the rule must have refused nothing.
      *
-     * @param receiver applies messages as {@link ReplicaLog#receiveWhole} does; called under the lock
+     * @param receiver {@linkplain CheckedUpload#apply applies} and stores what the rule has seen; called under the lock
      * @param evenIfOutdated is asked under the lock if the review is not current
      * @return false if nothing was applied, because the review is not current
      */
-    public boolean apply(Consumer<byte[]> receiver, BooleanSupplier evenIfOutdated) {
-        List<byte[]> accepted = review.accepted();
+    public boolean apply(Consumer<CheckedUpload> receiver, BooleanSupplier evenIfOutdated) {
+        List<Message.AnyPush> accepted = review.accepted();
         return ReplicaLog.of(replica).atomically(() -> {
             boolean isCurrent = review.isCurrent();
             if (!isCurrent && !evenIfOutdated.getAsBoolean()) {
                 return false;
             }
-            accepted.forEach(receiver);
+            if (!accepted.isEmpty()) {
+                receiver.accept(upload.replacedBy(accepted));
+            }
             if (isCurrent) {
                 review.applied();
             }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -65,13 +64,13 @@ final class UploadReviewCostsTest {
                 byte[] upload =
                         ReplicaLog.of(client).upload(server.version(), 1 << 16).get(0);
                 long before = threads.getCurrentThreadAllocatedBytes();
-                UploadReview review = UploadReview.begin(server, upload, any -> true, VersionVector.empty(), true);
+                UploadReview review = ReplicaLog.of(server).check(upload, any -> true).review(VersionVector.empty(), true);
                 assertEquals(Map.of(), review.ask(proposal -> {
                     assertEquals(query.apply(proposal.objects(false)), query.apply(proposal.objects(true)));
                     return proposal.changes().size() == 1 ? Optional.empty() : Optional.of("no report");
                 }));
                 assertTrue(review.apply(
-                        accepted -> ReplicaLog.of(server).receiveWhole(List.of(accepted), any -> true), () -> false));
+                        CheckedUpload::apply, () -> false));
                 bytes[index] = threads.getCurrentThreadAllocatedBytes() - before;
             }
             assertEquals(client.version(), server.version());

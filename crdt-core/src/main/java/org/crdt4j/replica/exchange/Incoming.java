@@ -10,6 +10,7 @@ import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ReplicaSettings;
+import org.crdt4j.replica.sync.DeltaSource;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,19 @@ public final class Incoming {
     private final byte[] bytes;
     private final @Nullable Message message;
     private final @Nullable Incoming enclosed;
+    private final @Nullable DeltaSource deltas;
 
-    private Incoming(Codec codec, byte[] bytes, @Nullable Message message, @Nullable Incoming enclosed) {
+    private Incoming(Codec codec, byte[] bytes, @Nullable Message message, @Nullable Incoming enclosed, @Nullable DeltaSource deltas) {
         this.codec = codec;
         this.bytes = bytes;
         this.message = message;
         this.enclosed = enclosed;
+        this.deltas = deltas;
+    }
+
+    /** Returns a message of pushes whose deltas a check has decoded already. */
+    public static Incoming checked(Codec codec, byte[] bytes, Message pushes, DeltaSource deltas) {
+        return new Incoming(codec, bytes, pushes, null, deltas);
     }
 
     /** Prepares the messages of one replica. Thread-safe. */
@@ -36,8 +44,8 @@ public final class Incoming {
             Objects.requireNonNull(bytes, "message");
             Message message = prepare(bytes);
             byte[] inner = message instanceof Message.Capabilities capabilities ? capabilities.enclosed() : null;
-            Incoming enclosed = inner == null ? null : new Incoming(settings.codec(), inner, prepare(inner), null);
-            return new Incoming(settings.codec(), bytes, message, enclosed);
+            Incoming enclosed = inner == null ? null : new Incoming(settings.codec(), inner, prepare(inner), null, null);
+            return new Incoming(settings.codec(), bytes, message, enclosed, null);
         }
 
         private @Nullable Message prepare(byte[] bytes) {
@@ -85,6 +93,11 @@ public final class Incoming {
     @Nullable
     Incoming enclosed() {
         return enclosed;
+    }
+
+    @Nullable
+    DeltaSource deltas() {
+        return deltas;
     }
 
     /** Whether it is a report for compaction. */

@@ -134,7 +134,7 @@ public final class Reception {
                 ? applied -> {}
                 : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));
         try {
-            return withNotices(message, synchronizer.receive(message, store));
+            return withNotices(message, synchronizer.receive(message, incoming.deltas(), store));
         } catch (CrdtException refusal) {
             refusedHere.add(message, refusal);
             throw refusal;

@@ -47,6 +47,9 @@ final class PushReceiver {
     private final Scans scans;
     private final Supplier<HybridTimestamp> latestAcceptable;
 
+    /** Decodes the deltas of peers. */
+    final DeltaSource ofPeers;
+
     PushReceiver(ReplicaState state, UnreadableObjects unreadable, Claims claims, Scans scans, IdentityGuard guard) {
         this.state = state;
         this.unreadable = unreadable;
@@ -54,6 +57,17 @@ final class PushReceiver {
         this.scans = scans;
         this.guard = guard;
         this.latestAcceptable = state.settings().clock()::latestAcceptable;
+        ofPeers = decoding(latestAcceptable);
+    }
+
+    private DeltaSource decoding(Supplier<HybridTimestamp> notAfter) {
+        return new DeltaSource() {
+            @Override
+            public <T extends Crdt<D, C>, D extends Delta<D>, C> Decoded<D> deltaOf(
+                    ObjectEntry<T, D, C> entry, Message.Row row) {
+                return FutureTimes.decodeDelta(entry, row, state.codec(), notAfter);
+            }
+        };
     }
 
     /* a decoded and checked part of an event */
@@ -125,9 +139,9 @@ final class PushReceiver {
     }
 
     /** Handles a push. */
-    Reaction onPush(Message.AnyPush push, Consumer<Message> store) {
+    Reaction onPush(Message.AnyPush push, DeltaSource deltas, Consumer<Message> store) {
         checkAuthor(push);
-        return joinOrHold(push, store);
+        return joinOrHold(push, deltas, store);
     }
 
     /** Applies the early events whose dependencies have arrived. */
@@ -138,8 +152,8 @@ final class PushReceiver {
     }
 
     /* an early event is forwarded too: other peers may have what it waits for */
-    private Reaction joinOrHold(Message.AnyPush event, Consumer<Message> store) {
-        Reaction reaction = join(event, store);
+    private Reaction joinOrHold(Message.AnyPush event, DeltaSource deltas, Consumer<Message> store) {
+        Reaction reaction = join(event, deltas, store);
         if (reaction.grew()) {
             scans.forget(event);
             state.history().recent().add(event);
@@ -150,9 +164,9 @@ final class PushReceiver {
     }
 
     /** Handles the events that a peer has sent again. A refused one does not block the others. */
-    Reaction onEvents(Message.Events events, Consumer<Message> store) {
+    Reaction onEvents(Message.Events events, DeltaSource deltas, Consumer<Message> store) {
         Reaction[] reaction = new Reaction[1];
-        inOneReport(repeatedIn(events).iterator(), () -> reaction[0] = joinEach(events, store));
+        inOneReport(repeatedIn(events).iterator(), () -> reaction[0] = joinEach(events, deltas, store));
         return reaction[0];
     }
 
@@ -186,12 +200,12 @@ final class PushReceiver {
         entry.operations().orElseThrow().object().inOneReport(() -> inOneReport(objects, joins));
     }
 
-    private Reaction joinEach(Message.Events events, Consumer<Message> store) {
+    private Reaction joinEach(Message.Events events, DeltaSource deltas, Consumer<Message> store) {
         boolean grew = false;
         boolean waits = false;
         for (Message.AnyPush event : events.events()) {
             try {
-                Reaction reaction = joinOrHold(event, store);
+                Reaction reaction = joinOrHold(event, deltas, store);
                 grew |= reaction.grew();
                 waits |= Reactions.waits(reaction);
             } catch (DuplicateReplicaException duplicate) {
@@ -215,7 +229,7 @@ final class PushReceiver {
             return false;
         }
         try {
-            Reaction reaction = joinOrHold(event, store);
+            Reaction reaction = joinOrHold(event, ofPeers, store);
             return reaction.grew() || !reaction.lacks();
         } catch (CrdtException refusal) {
             state.counters().refused(event.parts().get(0).row().name(), refusal);
@@ -235,14 +249,14 @@ final class PushReceiver {
         }
     }
 
-    private Reaction join(Message.AnyPush push, Consumer<Message> store) {
+    private Reaction join(Message.AnyPush push, DeltaSource deltas, Consumer<Message> store) {
         ReplicaId origin = push.origin();
         long last = push.last();
         claims.checkPossible(origin, last);
         if (origin.equals(state.id())) {
             claims.checkOwn(last);
         }
-        List<Part> decoded = decodeNew(push, latestAcceptable);
+        List<Part> decoded = decodeNew(push, deltas);
         if (decoded.isEmpty()) {
             if (state.received().addInterval(origin, push.first(), last)) {
                 store.accept(push);
@@ -286,7 +300,7 @@ final class PushReceiver {
                     "own event " + push.first() + " after " + state.identity().lastEvent());
         }
         /* while an object was unreadable, events were stored before their dependencies */
-        List<Part> parts = decodeNew(push, () -> HybridTimestamp.MAX).stream()
+        List<Part> parts = decodeNew(push, decoding(() -> HybridTimestamp.MAX)).stream()
                 .map(part -> comesEarly(part, origin)
                         ? new Unreadable(part.entry, part.message, part.context, early())
                         : part)
@@ -318,28 +332,28 @@ final class PushReceiver {
     }
 
     /* returns the parts that are not reflected on their objects yet */
-    private List<Part> decodeNew(Message.AnyPush event, Supplier<HybridTimestamp> notAfter) {
+    private List<Part> decodeNew(Message.AnyPush event, DeltaSource deltas) {
         if (event instanceof Message.Push push) {
-            Part only = decodeIfNew(push.part(), event, notAfter);
+            Part only = decodeIfNew(push.part(), event, deltas);
             return only == null ? List.of() : List.of(only);
         }
         return event.parts().stream()
-                .map(part -> decodeIfNew(part, event, notAfter))
+                .map(part -> decodeIfNew(part, event, deltas))
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    private @Nullable Part decodeIfNew(Message.Part part, Message.AnyPush event, Supplier<HybridTimestamp> notAfter) {
+    private @Nullable Part decodeIfNew(Message.Part part, Message.AnyPush event, DeltaSource deltas) {
         ObjectEntry<?, ?, ?> present = state.objects().of(part.row());
         return part.last() > known(present, event.origin())
-                ? decode(unreadable.entryOf(part.row(), present), part, event, notAfter)
+                ? decode(unreadable.entryOf(part.row(), present), part, event, deltas)
                 : null;
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Part decode(
-            ObjectEntry<T, D, C> entry, Message.Part part, Message.AnyPush event, Supplier<HybridTimestamp> notAfter) {
+            ObjectEntry<T, D, C> entry, Message.Part part, Message.AnyPush event, DeltaSource deltas) {
         try {
-            return new Applied<>(entry, part, FutureTimes.decodeDelta(entry, part.row(), state.codec(), notAfter));
+            return new Applied<>(entry, part, deltas.deltaOf(entry, part.row()));
         } catch (IncompatibleTypeException reason) {
             CausalContext context = unreadable.contextOf(part.row().content(), event.origin());
             return new Unreadable(entry, part, context, reason);

@@ -13,6 +13,7 @@ import org.crdt4j.replica.large.PieceReceiver;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The protocol: gives each message to the receiver for its kind, and returns the replies. Not thread-safe, except for the replies, see
@@ -63,19 +64,28 @@ public final class Synchronizer {
         pieces = new PieceReceiver(state, assemblies, joins);
     }
 
-    /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
-    public Reaction receive(Message message, Consumer<Message> store) {
-        Reaction reaction = guard.receive(message, store, protocol);
+    /**
+     * Handles a message, and passes on the part to store: the message itself if all of it was accepted.
+     *
+     * @param checked has the deltas of its pushes, if a check has decoded them already
+     */
+    public Reaction receive(Message message, @Nullable DeltaSource checked, Consumer<Message> store) {
+        Reaction reaction =
+                guard.receive(message, store, checked == null ? protocol : (same, log) -> react(same, checked, log));
         pushes.releaseEarly(store); // after the message's stamp is recorded, which may rule some of them out
         return reaction;
     }
 
     private Reaction react(Message message, Consumer<Message> store) {
+        return react(message, pushes.ofPeers, store);
+    }
+
+    private Reaction react(Message message, DeltaSource deltas, Consumer<Message> store) {
         if (message instanceof Message.AnyPush push) {
             introductions.checkOrigin(push.origin());
-            return pushes.onPush(push, store);
+            return pushes.onPush(push, deltas, store);
         } else if (message instanceof Message.Events events) {
-            return pushes.onEvents(events, store);
+            return pushes.onEvents(events, deltas, store);
         } else if (message instanceof Message.Digest digest) {
             return digests.onDigest(digest);
         } else if (message instanceof Message.Check check) {

@@ -7,7 +7,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.PnCounter;
@@ -16,7 +15,6 @@ import org.crdt4j.counter.Tally;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Tagged;
-import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
@@ -24,7 +22,6 @@ import org.crdt4j.op.OperationLog;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.DottedEntry;
-import org.crdt4j.replica.store.FutureTimes;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.SyncRules;
@@ -35,16 +32,18 @@ final class ContentCheck {
     private final ReplicaState state;
     private final Predicate<ReplicaId> mayWrite;
     private final Function<ReplicaId, Long> reached;
+    private final UploadDeltas deltas;
 
     /* the operations that are in effect once the parts checked so far are applied */
     private final Map<ObjectEntry<?, ?, ?>, Delivered> operations = new HashMap<>();
 
     private record Delivered(long generation, VersionVector operations) {}
 
-    ContentCheck(ReplicaState state, Predicate<ReplicaId> mayWrite, Function<ReplicaId, Long> reached) {
+    ContentCheck(ReplicaState state, Predicate<ReplicaId> mayWrite, Function<ReplicaId, Long> reached, UploadDeltas deltas) {
         this.state = state;
         this.mayWrite = mayWrite;
         this.reached = reached;
+        this.deltas = deltas;
     }
 
     static CrdtException notPermitted(ReplicaId origin) {
@@ -58,13 +57,10 @@ final class ContentCheck {
 
     <T extends Crdt<D, C>, D extends Delta<D>, C> void check(
             ObjectEntry<T, D, C> entry, ReplicaId author, Message.Part part) {
-        DotConsumer removals = entry instanceof DottedEntry<?, ?, ?> ? this::checkKnown : (origin, event) -> {};
-        WireFormat<D> format = new EventWatch<>(entry.type().format(), removals, origin -> {}, dot -> dot);
-        D delta = FutureTimes.decode(
-                        entry,
-                        state.settings().clock().latestAcceptable(),
-                        latest -> state.codec().decode(format, part.row().content(), latest))
-                .value();
+        D delta = deltas.deltaOf(entry, part.row()).value();
+        if (entry instanceof DottedEntry<?, ?, ?>) {
+            deltas.forEachRemoval(part.row(), this::checkKnown);
+        }
         checkContext(entry, entry.contextOf(delta), author, part.last());
         if (delta instanceof OperationLog<?, ?> log) {
             checkOperations(entry, log);

@@ -7,12 +7,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.unreadable.KnownTypes;
 
 /** Some pushes, and their joined delta for each object. Content that a later push overwrites is not in that delta. Immutable. */
 final class Effect {
@@ -33,16 +34,12 @@ final class Effect {
         this.deltas = deltas;
     }
 
-    /**
-     * Decodes a push.
-     *
-     * @throws CrdtException if it has a type or a class that is not known here
-     */
-    static Effect of(Message.AnyPush push, Codec codec, KnownTypes types) {
+    /** Returns the effect of a push, given the delta of each row. */
+    static Effect of(Message.AnyPush push, Function<Message.Row, ObjectDelta<?, ?, ?>> decoded) {
         Map<Key, ObjectDelta<?, ?, ?>> deltas = new LinkedHashMap<>();
         for (Message.Part part : push.parts()) {
             Message.Row row = part.row();
-            deltas.merge(Key.of(row), ObjectDelta.decode(row, types.find(row.type()), codec), ObjectDelta::join);
+            deltas.merge(Key.of(row), decoded.apply(row), ObjectDelta::join);
         }
         return new Effect(List.of(push), deltas);
     }
@@ -96,7 +93,7 @@ final class Effect {
 
     /**
      * Returns one push for each origin. Together they have this effect, and none has content that another one overwrites. So no receiver sees
-     * a value that existed only between two of the original pushes.
+     * a value that existed only between two of the original pushes. An object that only one push changes keeps its row.
      */
     List<Message.AnyPush> merged(Codec codec) {
         if (pushes.size() == 1) {
@@ -105,16 +102,22 @@ final class Effect {
         Map<ReplicaId, Run> runs = new LinkedHashMap<>();
         pushes.forEach(push ->
                 runs.computeIfAbsent(push.origin(), origin -> new Run(push)).add(push));
+        Map<Key, List<Message.Row>> rows = pushes.stream()
+                .flatMap(push -> push.parts().stream())
+                .map(Message.Part::row)
+                .collect(Collectors.groupingBy(Key::of));
         List<Run> lastFirst = new ArrayList<>(runs.values());
         Collections.reverse(lastFirst);
         deltas.forEach((key, delta) -> {
+            List<Message.Row> own = rows.getOrDefault(key, List.of());
             boolean isLast = true;
             for (Run run : lastFirst) {
                 long last = Math.max(run.lastEvents.getOrDefault(key, 0L), delta.lastDotOf(run.origin));
                 if (last >= run.first) {
                     ObjectDelta<?, ?, ?> part =
                             isLast ? delta : delta.addedBy(CausalContext.ofInterval(run.origin, run.first, last));
-                    run.parts.add(new Message.Part(run.first - 1, last, part.encode(codec)));
+                    Message.Row row = isLast && own.size() == 1 ? own.get(0) : part.encode(codec);
+                    run.parts.add(new Message.Part(run.first - 1, last, row));
                     isLast = false;
                 }
             }

@@ -30,7 +30,7 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
     /* computed on demand, by the one thread that uses this */
     private @Nullable CausalContext contentDots;
 
-    private ObjectDelta(String name, CrdtType<T, D, C> type, D delta) {
+    ObjectDelta(String name, CrdtType<T, D, C> type, D delta) {
         this.name = name;
         this.type = type;
         this.delta = delta;

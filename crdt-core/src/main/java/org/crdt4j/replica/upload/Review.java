@@ -11,7 +11,6 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.KnownTypes;
 import org.crdt4j.replica.write.ReplicaLock;
@@ -75,14 +74,16 @@ public final class Review {
     /**
      * Begins a review. The caller holds the lock.
      *
-     * @param checked the messages that {@link UploadCheck} has accepted
+     * @param checked the pushes that {@link UploadCheck} has accepted
+     * @param deltas the deltas of that check
      * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
      */
     public Review(
             ReplicaState state,
             ReplicaLock lock,
             KnownTypes types,
-            List<byte[]> checked,
+            List<Message.AnyPush> checked,
+            UploadDeltas deltas,
             VersionVector confirmed,
             Separation separation) {
         this.types = types;
@@ -90,10 +91,8 @@ public final class Review {
         codec = state.codec();
         trial = new Trial(state, lock);
         List<Effect> earlier = new ArrayList<>();
-        for (byte[] message : checked) {
-            for (Message.AnyPush push : PushJoin.pushesIn(codec.decode(MessageFormat.INSTANCE, message))) {
-                (push.last() <= confirmed.get(push.origin()) ? earlier : effects).add(Effect.of(push, codec, types));
-            }
+        for (Message.AnyPush push : checked) {
+            (push.last() <= confirmed.get(push.origin()) ? earlier : effects).add(Effect.of(push, deltas::of));
         }
         if (!earlier.isEmpty()) {
             Effect all = Effect.ofAll(earlier);
@@ -178,7 +177,8 @@ public final class Review {
         if (separated.push.isEmpty()) {
             return false;
         }
-        Optional<String> reason = keepIfAccepted(Effect.of(separated.push.get(), codec, types), judge);
+        Effect alone = Effect.of(separated.push.get(), row -> ObjectDelta.decode(row, types.find(row.type()), codec));
+        Optional<String> reason = keepIfAccepted(alone, judge);
         reason.ifPresent(why -> refusedAlone.put(push.events(), why));
         return reason.isEmpty();
     }
@@ -201,13 +201,13 @@ public final class Review {
         return trial.isCurrent();
     }
 
-    /** Returns the upload to apply if nothing was refused. It has no content that the rule has not seen. */
-    public List<byte[]> accepted() {
+    /** Returns the pushes to apply if nothing was refused. They have no content that the rule has not seen. */
+    public List<Message.AnyPush> accepted() {
         List<Message.AnyPush> pushes = new ArrayList<>(broughtBack);
         if (whole != null) {
             pushes.addAll(whole.merged(codec));
         }
-        return pushes.isEmpty() ? List.of() : List.of(Uploads.message(pushes, codec));
+        return pushes;
     }
 
     /** Records that the accepted upload was applied while this review was current. The caller has held the lock since then. */

@@ -39,35 +39,43 @@ public final class UploadCheck {
     /* by name and type; a new object has to be the same for all pushes */
     private final Map<List<String>, ObjectEntry<?, ?, ?>> entries = new HashMap<>();
 
-    public UploadCheck(ReplicaState state, UnreadableObjects unreadable, Predicate<ReplicaId> mayWrite) {
+    public UploadCheck(ReplicaState state, UnreadableObjects unreadable, Predicate<ReplicaId> mayWrite, UploadDeltas deltas) {
         this.state = state;
         this.unreadable = unreadable;
         Map<ReplicaId, Boolean> answers = new HashMap<>();
         this.mayWrite = origin -> !origin.equals(state.id()) && answers.computeIfAbsent(origin, mayWrite::test);
-        contents = new ContentCheck(state, this.mayWrite, this::reached);
+        contents = new ContentCheck(state, this.mayWrite, this::reached, deltas);
     }
 
     /**
-     * Checks an upload.
+     * Returns the pushes of an upload, without decoding their deltas.
      *
-     * @return one message with its new pushes; none if there are none
-     * @throws CrdtException if it is refused
+     * @throws CrdtException if it has anything else
      */
-    public List<byte[]> accepted(List<byte[]> messages) {
-        List<Message.AnyPush> accepted = new ArrayList<>();
+    public static List<Message.AnyPush> pushesIn(List<byte[]> messages, Codec codec) {
+        List<Message.AnyPush> all = new ArrayList<>(1);
         for (byte[] bytes : messages) {
             checkPlain(bytes);
-            List<Message.AnyPush> pushes = PushJoin.pushesIn(state.codec().decode(MessageFormat.INSTANCE, bytes));
-            if (pushes.isEmpty()) {
+            if (!all.addAll(PushJoin.pushesIn(codec.decode(MessageFormat.INSTANCE, bytes)))) {
                 throw WireInput.corrupt("an upload with other messages than changes");
             }
-            for (Message.AnyPush push : pushes) {
-                if (push.last() > reached(push.origin())) {
-                    accepted.add(checked(push));
-                }
+        }
+        return all;
+    }
+
+    /**
+     * Checks the pushes of an upload, and returns the new ones.
+     *
+     * @throws CrdtException if it is refused
+     */
+    public List<Message.AnyPush> accepted(List<Message.AnyPush> pushes) {
+        List<Message.AnyPush> accepted = new ArrayList<>(pushes.size());
+        for (Message.AnyPush push : pushes) {
+            if (push.last() > reached(push.origin())) {
+                accepted.add(checked(push));
             }
         }
-        return accepted.isEmpty() ? List.of() : List.of(Uploads.message(accepted, state.codec()));
+        return accepted;
     }
 
     /** Returns the events of the pushes in an upload that have a type or a class which is not known here. */

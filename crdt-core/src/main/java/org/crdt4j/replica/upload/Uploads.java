@@ -194,7 +194,11 @@ public final class Uploads {
 
     /** Encodes pushes as one message. It is not compressed, so that its size limits what it costs to decode. */
     public static byte[] message(List<Message.AnyPush> pushes, Codec codec) {
-        Message message = pushes.size() == 1 ? pushes.get(0) : new Message.Events(List.copyOf(pushes));
-        return codec.plain().encode(MessageFormat.INSTANCE, message);
+        return codec.plain().encode(MessageFormat.INSTANCE, together(pushes));
+    }
+
+    /** Returns the one message that has some pushes. */
+    public static Message together(List<Message.AnyPush> pushes) {
+        return pushes.size() == 1 ? pushes.get(0) : new Message.Events(List.copyOf(pushes));
     }
 }

@@ -6,14 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.inspect.HeapSize;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
@@ -32,21 +29,19 @@ public final class ValueSizes {
      *
      * @param accepted the result of an {@link UploadCheck}
      */
-    public static long freedBy(List<byte[]> accepted, ReplicaState state, UnreadableObjects unreadable) {
-        Map<List<String>, ObjectEntry<?, ?, ?>> copies = new HashMap<>();
+    public static long freedBy(List<Message.AnyPush> accepted, UploadDeltas deltas, UnreadableObjects unreadable) {
+        Map<Effect.Key, ObjectEntry<?, ?, ?>> copies = new HashMap<>();
         long before = 0;
-        for (byte[] message : accepted) {
-            for (Message.AnyPush push : PushJoin.pushesIn(state.codec().decode(MessageFormat.INSTANCE, message))) {
-                for (Message.Part part : push.parts()) {
-                    List<String> key = List.of(part.row().name(), part.row().type());
-                    ObjectEntry<?, ?, ?> copy = copies.get(key);
-                    if (copy == null) {
-                        copy = unreadable.entryOf(part.row()).copy();
-                        copies.put(key, copy);
-                        before += sizeOf(copy.crdt().value());
-                    }
-                    join(copy, part.row(), state);
+        for (Message.AnyPush push : accepted) {
+            for (Message.Part part : push.parts()) {
+                Effect.Key key = Effect.Key.of(part.row());
+                ObjectEntry<?, ?, ?> copy = copies.get(key);
+                if (copy == null) {
+                    copy = unreadable.entryOf(part.row()).copy();
+                    copies.put(key, copy);
+                    before += sizeOf(copy.crdt().value());
                 }
+                join(copy, part.row(), deltas);
             }
         }
         return before
@@ -56,8 +51,8 @@ public final class ValueSizes {
     }
 
     private static <T extends Crdt<D, C>, D extends Delta<D>, C> void join(
-            ObjectEntry<T, D, C> copy, Message.Row row, ReplicaState state) {
-        copy.joinDelta(copy.decodeDelta(row, state.codec(), HybridTimestamp.MAX).value());
+            ObjectEntry<T, D, C> copy, Message.Row row, UploadDeltas deltas) {
+        copy.joinDelta(deltas.deltaOf(copy, row).value());
     }
 
     /* A collection may be a view of a store with traces, so only its elements are measured. */

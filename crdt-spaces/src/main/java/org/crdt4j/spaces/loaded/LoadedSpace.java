@@ -17,11 +17,11 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.CheckedUpload;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
@@ -385,9 +385,8 @@ public final class LoadedSpace extends Cached {
     }
 
     /** Applies and stores the upload of a client, or throws and changes nothing. */
-    public void accept(String author, byte[] upload, Predicate<ReplicaId> mayWrite) {
-        grow(unconfirmed.receive(
-                author, log -> log.addAll(ReplicaLog.of(replica).receiveWhole(List.of(upload), mayWrite))));
+    public void accept(String author, CheckedUpload upload) {
+        grow(unconfirmed.receive(author, log -> log.addAll(upload.apply())));
     }
 
     /** Names the author of the event that the calling thread is making, within an update of the replica. */

@@ -16,6 +16,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.CheckedUpload;
 import org.crdt4j.replica.InitialContent;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
@@ -181,7 +182,7 @@ final class Exchange {
         }
     }
 
-    private void accept(LoadedSpace loaded, byte[] upload, VersionVector vouched, InitialUploads initial) {
+    private void accept(LoadedSpace loaded, byte[] bytes, VersionVector vouched, InitialUploads initial) {
         VersionVector version = loaded.replica().version();
         if (!version.covers(Objects.requireNonNull(watch.reported))) {
             afterUpload = null; // the store has lost what the upload builds on
@@ -193,16 +194,16 @@ final class Exchange {
         try {
             VersionVector reach = watch.lost.isEmpty()
                     ? VersionVector.empty()
-                    : ReplicaLog.of(loaded.replica()).lastEventsIn(List.of(upload));
-            Predicate<ReplicaId> writers = writers(version, vouched, reach);
-            checkRoom(loaded, upload, writers);
+                    : ReplicaLog.of(loaded.replica()).lastEventsIn(List.of(bytes));
+            CheckedUpload upload = ReplicaLog.of(loaded.replica()).check(bytes, writers(version, vouched, reach));
+            checkRoom(loaded, upload, bytes.length);
             Function<Upload, Verdict> rule = session.user().rule();
-            Consumer<Predicate<byte[]>> claim = isAllowedAlone -> initial.claim(upload, writers, isAllowedAlone);
+            Consumer<Predicate<CheckedUpload>> claim = isAllowedAlone -> initial.claim(upload, isAllowedAlone);
             if (rule == null) {
                 claim.accept(part -> true);
-                loaded.accept(session.user().name(), upload, writers);
+                loaded.accept(session.user().name(), upload);
             } else if (!isAccepted(new RuleCheck(hub, session, rule, loaded, isAsMade)
-                    .accept(upload, writers, broughtBack(version, vouched, reach), claim))) {
+                    .accept(upload, broughtBack(version, vouched, reach), claim))) {
                 return;
             }
             afterUpload = loaded.replica().version();
@@ -210,7 +211,7 @@ final class Exchange {
             SyncReason why = new SyncReason(kindOf(failure), String.valueOf(failure.getMessage()));
             refuse(why);
             if (why.kind() == Kind.CONFLICTING_CLASSES && session.supports(Capability.UNREADABLE)) {
-                CausalContext events = ReplicaLog.of(loaded.replica()).unreadableIn(upload);
+                CausalContext events = ReplicaLog.of(loaded.replica()).unreadableIn(bytes);
                 session.send(new Frame.Refused(space, List.of(new Frame.RefusedEvents(events, why.message()))));
             }
         }
@@ -234,10 +235,9 @@ final class Exchange {
         return refused.isEmpty();
     }
 
-    private void checkRoom(LoadedSpace loaded, byte[] upload, Predicate<ReplicaId> writers) {
-        SizeLimit.check(loaded, hub.rules.maxSpaceBytes(), upload, writers, session.allowance);
-        if (!hub.spaces.hasRoomFor(loaded)
-                && ReplicaLog.of(loaded.replica()).bytesFreedBy(List.of(upload), writers) <= 0) {
+    private void checkRoom(LoadedSpace loaded, CheckedUpload upload, int bytes) {
+        SizeLimit.check(loaded, hub.rules.maxSpaceBytes(), upload, bytes, session.allowance);
+        if (!hub.spaces.hasRoomFor(loaded) && upload.bytesFreed() <= 0) {
             throw Decline.later(Kind.SERVER_CANNOT_STORE, "the memory of the server is full");
         }
     }

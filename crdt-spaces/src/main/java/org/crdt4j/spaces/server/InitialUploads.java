@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.CheckedUpload;
 import org.crdt4j.replica.InitialContent;
 import org.crdt4j.replica.InitialContent.Event;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.initial.Claims;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Frame;
@@ -62,16 +62,16 @@ final class InitialUploads {
      * @param isAllowedAlone whether the rule accepts a part of the upload without the rest
      * @throws CrdtException if the upload cannot be applied
      */
-    void claim(byte[] upload, Predicate<ReplicaId> mayWrite, Predicate<byte[]> isAllowedAlone) {
+    void claim(CheckedUpload upload, Predicate<CheckedUpload> isAllowedAlone) {
         if (offered.isEmpty()) {
             return;
         }
         InitialContent initial = InitialContent.of(loaded.replica());
         Claims claims = new Claims(hub.spaces.store(), loaded.name());
         List<Event> rivals = new ArrayList<>(0);
-        for (Event content : initial.contentIn(upload, mayWrite)) {
+        for (Event content : initial.contentIn(upload)) {
             if (offered.contains(content.identity()) && !claimed.contains(content.identity())) {
-                Event first = claims.claim(loaded.generation().number(), forOthers(content, isAllowedAlone));
+                Event first = claims.claim(loaded.generation().number(), forOthers(content, upload, isAllowedAlone));
                 if (first.identity().equals(content.identity())) {
                     claimed.add(first.identity());
                 } else {
@@ -86,11 +86,11 @@ final class InitialUploads {
     }
 
     /* Another process would store the content without the rest of the upload, which must not get around a check. */
-    private Event forOthers(Event content, Predicate<byte[]> isAllowedAlone) {
+    private static Event forOthers(Event content, CheckedUpload upload, Predicate<CheckedUpload> isAllowedAlone) {
         Event withoutMessage = new Event(content.identity(), new byte[0]);
         try {
-            List<byte[]> unused = ReplicaLog.of(loaded.replica()).check(content.message(), InitialContent::isInitial);
-            return isAllowedAlone.test(content.message()) ? content : withoutMessage;
+            CheckedUpload alone = upload.partOf(content.identity(), InitialContent::isInitial);
+            return isAllowedAlone.test(alone) ? content : withoutMessage;
         } catch (CrdtException needsTheRest) {
             return withoutMessage;
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.replica.CheckedUpload;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.UploadReview;
@@ -65,22 +64,21 @@ final class RuleCheck {
      * @throws Exchange.Decline if the rule has failed
      */
     List<Frame.RefusedEvents> accept(
-            byte[] upload,
-            Predicate<ReplicaId> writers,
+            CheckedUpload upload,
             VersionVector confirmed,
-            Consumer<Predicate<byte[]>> whenAccepted) {
+            Consumer<Predicate<CheckedUpload>> whenAccepted) {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long uploadsBefore = loaded.checkedUploads.get();
             boolean mayIgnoreServer = attempt >= ATTEMPTS_AGAINST_SERVER;
             BooleanSupplier standsAnyway = () -> mayIgnoreServer && loaded.checkedUploads.get() == uploadsBefore;
-            UploadReview review = UploadReview.begin(loaded.replica(), upload, writers, confirmed, reissues);
+            UploadReview review = upload.review(confirmed, reissues);
             Map<CausalContext, String> refused = review.ask(this::ask);
             if (refused.isEmpty()) {
-                whenAccepted.accept(part -> Arrays.equals(part, upload)
-                        || UploadReview.begin(loaded.replica(), part, writers, confirmed, reissues)
+                whenAccepted.accept(part -> upload.hasOnly(part)
+                        || part.review(confirmed, reissues)
                                 .ask(this::ask)
                                 .isEmpty());
-                if (review.apply(accepted -> store(accepted, writers), standsAnyway)) {
+                if (review.apply(this::store, standsAnyway)) {
                     return List.of();
                 }
             } else if (review.isCurrent() || standsAnyway.getAsBoolean()) {
@@ -93,9 +91,9 @@ final class RuleCheck {
                 SyncReason.Kind.SERVER_CANNOT_STORE, "other clients keep changing what the rule of the server checks");
     }
 
-    private void store(byte[] accepted, Predicate<ReplicaId> writers) {
+    private void store(CheckedUpload accepted) {
         loaded.checkedUploads.incrementAndGet();
-        loaded.accept(author, accepted, writers);
+        loaded.accept(author, accepted);
     }
 
     private Optional<String> ask(UploadReview.Proposal proposal) {

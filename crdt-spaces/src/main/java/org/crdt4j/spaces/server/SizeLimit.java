@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
-import java.util.List;
-import java.util.function.Predicate;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.CheckedUpload;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 
 /** Keeps clients from adding to a full space, and lets them make room in it. */
@@ -23,17 +20,18 @@ final class SizeLimit {
     /**
      * Checks an upload against the size of its space.
      *
+     * @param bytes the size in which it was sent
      * @param allowance pays for the measurements
      * @throws LimitExceededException if the space is full and the upload would add to it
      */
     static void check(
-            LoadedSpace loaded, long limit, byte[] upload, Predicate<ReplicaId> mayWrite, Allowance allowance) {
+            LoadedSpace loaded, long limit, CheckedUpload upload, int bytes, Allowance allowance) {
         if (!loaded.isLargerThan(limit)) {
             return;
         }
         allowance.spendAtMost(limit / PRICE_DIVISOR);
-        long freed = ReplicaLog.of(loaded.replica()).bytesFreedBy(List.of(upload), mayWrite);
-        boolean isRemoval = freed > 0 && upload.length <= BYTES_OF_ANY_REMOVAL + BYTES_FOR_A_FREED_BYTE * freed;
+        long freed = upload.bytesFreed();
+        boolean isRemoval = freed > 0 && bytes <= BYTES_OF_ANY_REMOVAL + BYTES_FOR_A_FREED_BYTE * freed;
         if (!isRemoval && (freed < 0 || loaded.isLargerThan(2 * limit))) {
             throw new LimitExceededException("the space takes more than the " + limit
                     + " bytes that the server allows: remove content to make room");

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.exchange.Incoming;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.queue.ServerReplay;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upload.Review;
+import org.crdt4j.replica.upload.UploadCheck;
+import org.crdt4j.replica.upload.UploadDeltas;
+import org.crdt4j.replica.upload.Uploads;
+import org.crdt4j.replica.upload.ValueSizes;
+
+/**
+ * An upload that a replica can apply completely, with its decoded deltas. Used by one thread.
+ *
+ * <p>The replica may change between two calls. A call that finds it at another version first repeats the checks, without decoding anything,
+ * and so may throw as the first check does.
+ */
+@InternalApi
+public final class CheckedUpload {
+
+    private final Replica replica;
+    private final ReplicaState state;
+    private final Predicate<ReplicaId> mayWrite;
+    private final UploadDeltas deltas;
+
+    /* the pushes that are new at the version of the last check */
+    private List<Message.AnyPush> pushes = List.of();
+    private VersionVector checkedAt = VersionVector.empty();
+
+    private CheckedUpload(
+            Replica replica,
+            Supplier<List<Message.AnyPush>> upload,
+            Predicate<ReplicaId> mayWrite,
+            UploadDeltas deltas) {
+        this.replica = replica;
+        this.mayWrite = mayWrite;
+        this.deltas = deltas;
+        state = replica.state();
+        replica.lock().reading(() -> check(upload));
+    }
+
+    static CheckedUpload of(Replica replica, List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
+        ReplicaState state = replica.state();
+        return new CheckedUpload(
+                replica,
+                () -> UploadCheck.pushesIn(messages, state.codec()),
+                mayWrite,
+                new UploadDeltas(state.settings()));
+    }
+
+    private List<Message.AnyPush> check(Supplier<List<Message.AnyPush>> upload) {
+        try {
+            pushes = new UploadCheck(state, replica.unreadableObjects(), mayWrite, deltas).accepted(upload.get());
+            checkedAt = state.version();
+            return pushes;
+        } catch (CrdtException refusal) {
+            state.counters().refused(refusal);
+            throw refusal;
+        }
+    }
+
+    /* Returns the pushes that are new now. */
+    List<Message.AnyPush> pushes() {
+        return replica.lock().reading(() -> state.version().equals(checkedAt) ? pushes : check(() -> pushes));
+    }
+
+    /**
+     * Returns the events of one origin as an upload of their own, in which the sender may write only as some replicas.
+     *
+     * @throws CrdtException if they cannot be applied without the rest
+     */
+    public CheckedUpload partOf(ReplicaId origin, Predicate<ReplicaId> writers) {
+        List<Message.AnyPush> own =
+                pushes.stream().filter(push -> push.origin().equals(origin)).toList();
+        return new CheckedUpload(replica, () -> own, writers, deltas);
+    }
+
+    /** Returns whether a {@linkplain #partOf part} of this upload is all of it. */
+    public boolean hasOnly(CheckedUpload part) {
+        return pushes.size() == part.pushes.size();
+    }
+
+    /** Returns by how many bytes it would make the values of its objects smaller, or a negative number. Visits these objects, under the lock. */
+    public long bytesFreed() {
+        return replica.lock().reading(() -> ValueSizes.freedBy(pushes(), deltas, replica.unreadableObjects()));
+    }
+
+    /**
+     * Begins to show it to a rule.
+     *
+     * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
+     * @param reissues whether the client issues its later entries again without a refused one
+     */
+    public UploadReview review(VersionVector confirmed, boolean reissues) {
+        return replica.log().atomically(() -> {
+            Review.Separation separation =
+                    reissues ? new ServerReplay(state, replica.lock(), replica.knownTypes()) : Review.Separation.NONE;
+            Review review =
+                    new Review(state, replica.lock(), replica.knownTypes(), pushes(), deltas, confirmed, separation);
+            return new UploadReview(replica, this, review);
+        });
+    }
+
+    /* Returns an upload with pushes that a review has made of these. The log will have them, so they have to pass the same checks, and the
+     * deltas that were joined for them have to be readable. */
+    CheckedUpload replacedBy(List<Message.AnyPush> merged) {
+        if (merged.equals(pushes)) {
+            return this;
+        }
+        Supplier<List<Message.AnyPush>> readable = () -> {
+            Message unused = state.codec().decode(MessageFormat.INSTANCE, Uploads.message(merged, state.codec()));
+            return merged;
+        };
+        return new CheckedUpload(replica, readable, mayWrite, deltas);
+    }
+
+    /**
+     * Applies it completely, or refuses it before anything has changed. Nothing of it is left waiting.
+     *
+     * @return the messages to append to the log; empty if nothing was new
+     */
+    public List<byte[]> apply() {
+        return replica.log().atomically(() -> {
+            List<Message.AnyPush> fresh = pushes();
+            if (fresh.isEmpty()) {
+                return List.of();
+            }
+            byte[] message = Uploads.message(fresh, state.codec());
+            Incoming checked = Incoming.checked(state.codec(), message, Uploads.together(fresh), deltas);
+            ReplicaLog.throwRefusal(replica.receiveTrusted(checked));
+            return List.of(message);
+        });
+    }
+}
