@@ -46,7 +46,7 @@ final class CheckedUploadTest {
 
     private void assertAppliedAndDecodedOnce() {
         assertEquals(1, CREATED.get().get());
-        assertEquals(new Item("drill"), server.map("items").get("key"));
+        assertEquals(Optional.of(new Item("drill")), server.map("items").get("key"));
     }
 
     @Test
