@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Conflict-free replicated data types: causality, the types, their codec, and the replica that holds them. */
-@SuppressWarnings("module") // the modules that get the packages internal, platform and queue are built later
+@SuppressWarnings("module") // the modules that get the packages internal, platform, host and queue are built later
 module org.crdt4j.core {
     requires static transitive org.jspecify;
     requires com.esotericsoftware.kryo.kryo5;
@@ -26,8 +26,14 @@ module org.crdt4j.core {
     exports org.crdt4j.sketch;
     exports org.crdt4j.tree;
     exports org.crdt4j.internal to
+            org.crdt4j.kotlin,
+            org.crdt4j.spaces,
             org.crdt4j.testkit;
     exports org.crdt4j.platform to
+            org.crdt4j.spaces;
+    exports org.crdt4j.replica.host to
+            org.crdt4j.kafka,
+            org.crdt4j.server,
             org.crdt4j.spaces;
     exports org.crdt4j.replica.queue to
             org.crdt4j.spaces;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.CompiledSources;
+import org.crdt4j.house.CoreAccess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,42 @@ final class HouseRulesCatchTest {
     @Test
     void concernWithoutARank_isCaught() {
         assertCaught(HouseRulesTest.concernsPointDown, "package org.crdt4j.replica.misc; class Lost {}");
+    }
+
+    @Test
+    void replicaThatUsesItsHostOrTheForwarder_isCaught() {
+        assertCaught(
+                HouseRulesTest.theCoreDoesNotUseItsHost,
+                "package org.crdt4j.replica.host; public class Upper {}",
+                "package org.crdt4j.replica; class Curious { org.crdt4j.replica.host.Upper upper; }");
+        assertCaught(
+                HouseRulesTest.theCoreDoesNotUseTheForwarder,
+                "package org.crdt4j.replica; public class ReplicaLog {}",
+                "package org.crdt4j.replica; class Curious { ReplicaLog log; }");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Object type = org.crdt4j.replica.store.ReplicaState.class",
+                "org.crdt4j.replica.BuiltinTypes.find(null)",
+                "org.crdt4j.replica.Replica.builder(null).parts()",
+                "Runnable tick = org.crdt4j.replica.Replica.builder(null).open()::tick"
+            })
+    void internalsOfTheCoreBesideTheHost_areCaught(String statement) {
+        assertCaught(CoreAccess.onlyThroughTheHostOr("replica.Replica.trim"), hostDoing(statement));
+    }
+
+    @Test
+    void theHostAndListedInternals_areFine() {
+        String source =
+                hostDoing("org.crdt4j.replica.Replica replica = org.crdt4j.replica.Replica.builder(null).open();"
+                        + " replica.trim(); org.crdt4j.replica.host.ReplicaHost.of(replica).housekeeping().heap()");
+        assertEquals(List.of(), violations(CoreAccess.onlyThroughTheHostOr("replica.Replica.trim"), source));
+    }
+
+    private static String hostDoing(String statement) {
+        return "package org.crdt4j.spaces; class Doer { void act() { " + statement + "; } }";
     }
 
     @Test

@@ -52,7 +52,7 @@ final class HouseRulesTest {
 
     private static final String REPLICA = ROOT + ".replica";
 
-    /** The packages below {@code replica}, by rank. Each may use those of a lower rank; only {@code replica} itself uses the highest. */
+    /** The packages below {@code replica}, by rank. Each may use those of a lower rank; only {@code replica} itself and the host use the highest. */
     private static final Map<String, Integer> CONCERNS = Map.ofEntries(
             Map.entry("message", 0),
             Map.entry("upkeep", 0),
@@ -74,7 +74,15 @@ final class HouseRulesTest {
             Map.entry("initial", 10),
             Map.entry("upload", 11),
             Map.entry("queue", 12),
-            Map.entry("rights", 9));
+            Map.entry("rights", 9),
+            Map.entry("parts", 12));
+
+    /** The one package that lies above {@code replica}. It is the way into a replica for other modules. */
+    private static final String HOST = REPLICA + ".host";
+
+    /** The deprecated class that 0.3.0 has in {@code replica}. It only forwards to the host, and no other class uses it. */
+    private static final DescribedPredicate<JavaClass> FORWARDER = DescribedPredicate.describe(
+            "are the forwarder of 0.3.0", type -> type.getName().matches(REPLICA + "\\.ReplicaLog(\\$.*)?"));
 
     /**
      * The one exception to "no cycles": {@code replica} wires its concerns, and they may name these interfaces and records of its API, with their
@@ -125,6 +133,7 @@ final class HouseRulesTest {
     static final ArchRule noPackageCycles = slices().matching(ROOT + ".(**)")
             .should()
             .beFreeOfCycles()
+            .ignoreDependency(FORWARDER, resideInAPackage(HOST))
             .ignoreDependency(
                     resideInAPackage(REPLICA + ".*.."),
                     DescribedPredicate.describe("shared", HouseRulesTest::isShared));
@@ -133,6 +142,8 @@ final class HouseRulesTest {
     static final ArchRule concernsPointDown = classes()
             .that()
             .resideInAPackage(REPLICA + ".*..")
+            .and()
+            .resideOutsideOfPackage(HOST)
             .should(new ArchCondition<>("have a rank, and depend only on lower concerns and on shared types") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {
@@ -150,6 +161,19 @@ final class HouseRulesTest {
                     }
                 }
             });
+
+    @ArchTest
+    static final ArchRule theCoreDoesNotUseItsHost = noClasses()
+            .that(DescribedPredicate.not(FORWARDER))
+            .and()
+            .resideOutsideOfPackage(HOST)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(HOST);
+
+    @ArchTest
+    static final ArchRule theCoreDoesNotUseTheForwarder =
+            noClasses().that(DescribedPredicate.not(FORWARDER)).should().dependOnClassesThat(FORWARDER);
 
     @ArchTest
     static final ArchRule sharedTypesNameOnlyEachOther = noClasses()

@@ -65,7 +65,7 @@ public abstract sealed class Handle<V, C>
         return object.onChange(value -> first.accept((V) value), listener);
     }
 
-    /** Calls a listener when the replica or the spaces of this object are closed, see {@link CloseListeners#add}. */
+    /** Calls a listener when the replica or the spaces of this object are closed, or at once if the closing has begun. */
     @InternalApi
     public final Subscription onClose(Runnable listener) {
         return object.onClose(listener);

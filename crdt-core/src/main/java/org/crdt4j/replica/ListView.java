@@ -9,6 +9,7 @@ import java.util.Spliterator;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.crdt4j.internal.LiveView;
 
 /** A read-only live view of a list. Iterators, sublists and streams work on a snapshot. */
 final class ListView<E> extends AbstractList<E> implements LiveView {

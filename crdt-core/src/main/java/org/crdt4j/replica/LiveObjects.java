@@ -15,6 +15,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.PlainValues;
+import org.crdt4j.internal.CloseListeners;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.past.Traces;
@@ -69,7 +70,7 @@ final class LiveObjects implements ObjectAccess {
 
     @Override
     public Subscription onClose(Runnable listener) {
-        return closeListeners.add(listener);
+        return closeListeners.add(listener)::run;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.crdt4j.internal.LiveView;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only live view of a map. Its key set, values and entry set are snapshots, so an iteration sees one consistent state. */

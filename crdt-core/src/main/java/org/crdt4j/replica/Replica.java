@@ -55,6 +55,10 @@ import org.crdt4j.replica.journal.Recovery;
 import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.listen.Backlog;
 import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.listen.ObjectImage;
+import org.crdt4j.replica.parts.ClassCheck;
+import org.crdt4j.replica.parts.ReplicaParts;
+import org.crdt4j.replica.parts.Role;
 import org.crdt4j.replica.repair.ClockCorrection;
 import org.crdt4j.replica.repair.Mending;
 import org.crdt4j.replica.repair.Reconciliation;
@@ -63,6 +67,7 @@ import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Token;
@@ -117,7 +122,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Updates updates;
     private final Upkeep upkeep;
     private final Mending mending;
-    final Expiry expiry;
+    private final Expiry expiry;
     private final Reclaiming reclaiming;
     private final ClockCorrection clock;
     final LiveObjects objects;
@@ -179,9 +184,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 time,
                 builder.expiresObjects ? builder.timesToLive : Map.of(),
                 notesKeptMillis,
-                builder.role != ReplicaBuilder.Role.INDEPENDENT);
+                builder.role != Role.INDEPENDENT);
         mending = new Mending(state, updates, listeners);
-        Upkeep lateChanges = builder.role == ReplicaBuilder.Role.COPY
+        Upkeep lateChanges = builder.role == Role.COPY
                 ? Upkeep.NONE
                 : new LateChanges(name, state, replicaLock.calls, builder.lateChangeListeners);
         upkeep = Upkeep.inOrder(
@@ -295,7 +300,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                         retirement.handover()::ended,
                         unconfirmed::areUnsent,
                         () -> state.counters().get(Metric.LOCAL_EVENTS) > 0));
-        if (forgetAfter != null && forgetAfter.isByAgeAlone() && builder.role == ReplicaBuilder.Role.INDEPENDENT) {
+        if (forgetAfter != null && forgetAfter.isByAgeAlone() && builder.role == Role.INDEPENDENT) {
             created.switchOnForAnyTransport();
         }
         return created;
@@ -303,9 +308,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     private Upkeep newTraceWarning(ReplicaBuilder builder) {
         boolean isDefault = builder.forgetting() == null && builder.compactsAutomatically;
-        return isDefault && builder.role == ReplicaBuilder.Role.INDEPENDENT
-                ? new TraceWarning(name, state)
-                : Upkeep.NONE;
+        return isDefault && builder.role == Role.INDEPENDENT ? new TraceWarning(name, state) : Upkeep.NONE;
     }
 
     private Listeners newListeners() {
@@ -534,7 +537,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /* the state, since single changes do not show the importer the order of a text */
-    void exportTo(Path file, ClassLayouts classes) {
+    private void exportTo(Path file, ClassLayouts classes) {
         ExchangeFile.write(
                 file, classes, replicaLock.changing(() -> messagesUnderLock(VersionVector.empty(), Replies::whole)));
     }
@@ -542,11 +545,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @Override
     public List<Refusal> importFrom(Path file) {
         ExchangeFile export = ExchangeFile.open(file);
-        ReplicaClasses.checkImport(export, ClassLayouts.of(state.codec()), () -> {
-            ReplicaBuilder trial = builder(name).codec(state.codec());
-            unreadable.types().added().forEach(trial::type);
-            return trial;
-        });
+        ReplicaBuilder trial = builder(name).codec(state.codec());
+        unreadable.types().added().forEach(trial::type);
+        ClassCheck.checkImport(export, ClassLayouts.of(state.codec()), trial.parts());
         VersionVector before = version();
         List<Refusal> refusals = export.passTo(messages -> {
             List<Incoming> opened = decoder().decodeAll(messages);
@@ -556,11 +557,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return refusals;
     }
 
-    <R> R importing(Supplier<R> reception) {
+    private <R> R importing(Supplier<R> reception) {
         return replicaLock.changing(() -> mending.importing(reception), true);
     }
 
-    void imported(VersionVector before) {
+    private void imported(VersionVector before) {
         replicaLock.changing(() -> {
             VersionVector known = state.received().complete(before);
             expiry.imported(state.history().index().since(known), known);
@@ -610,7 +611,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return messagesUnderLock(seen, form, bytes -> true).orElseThrow();
     }
 
-    Optional<List<byte[]>> messagesUnderLock(
+    private Optional<List<byte[]>> messagesUnderLock(
             VersionVector seen, BiFunction<Replies, VersionVector, Iterator<byte[]>> form, LongPredicate fits) {
         List<byte[]> messages = new ArrayList<>();
         long bytes = 0;
@@ -949,49 +950,131 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         });
     }
 
-    /** Calls a listener when this replica is closed, see {@link CloseListeners#add}. */
+    /** Calls a listener when this replica is closed, or at once if the closing has begun. */
     @InternalApi
     public Subscription onClose(Runnable listener) {
         return objects.onClose(listener);
     }
 
-    Uploads uploads() {
-        return new Uploads(state, unreadable, updates, clock::correct);
+    /** {@return the inner parts, for the code that hosts replicas} */
+    @InternalApi
+    @SuppressWarnings("exports") // only the package host calls it
+    public ReplicaParts parts() {
+        return new Parts();
     }
 
-    ReplicaLog log() {
-        Uploads uploads = uploads();
-        return new ReplicaLog(
-                this,
-                state,
-                replicaLock,
-                updates,
-                unreadable,
-                automation,
-                bytes -> protocol().reception.receive(decoder().decode(bytes)),
-                uploads);
+    private final class Parts implements ReplicaParts {
+
+        @Override
+        public ReplicaState state() {
+            return state;
+        }
+
+        @Override
+        public ReplicaLock lock() {
+            return replicaLock;
+        }
+
+        @Override
+        public Updates updates() {
+            return updates;
+        }
+
+        @Override
+        public UnreadableObjects unreadable() {
+            return unreadable;
+        }
+
+        @Override
+        public Automation automation() {
+            return automation;
+        }
+
+        @Override
+        public Expiry expiry() {
+            return expiry;
+        }
+
+        @Override
+        public Uploads uploads() {
+            return new Uploads(state, unreadable, updates, clock::correct);
+        }
+
+        @Override
+        public List<Refusal> refusals() {
+            return Replica.this.unreadable();
+        }
+
+        @Override
+        public Reaction receiveTrusted(byte[] message) {
+            return atAnyTime(() -> decoder().decode(message));
+        }
+
+        @Override
+        public Reaction receiveTrusted(Incoming message) {
+            return atAnyTime(() -> message);
+        }
+
+        private Reaction atAnyTime(Supplier<Incoming> message) {
+            Reaction[] reaction = new Reaction[1];
+            state.settings()
+                    .clock()
+                    .acceptingAnyTime(() -> reaction[0] = protocol().reception.receive(message.get()));
+            return reaction[0];
+        }
+
+        @Override
+        public <R> R importing(Supplier<R> reception) {
+            return Replica.this.importing(reception);
+        }
+
+        @Override
+        public void imported(VersionVector before) {
+            Replica.this.imported(before);
+        }
+
+        @Override
+        public void exportTo(Path file, ClassLayouts classes) {
+            Replica.this.exportTo(file, classes);
+        }
+
+        @Override
+        public Optional<List<byte[]>> deltasSince(VersionVector seen, LongPredicate fits) {
+            return messagesUnderLock(seen, Replies::deltas, fits);
+        }
+
+        @Override
+        public void know(CrdtType<?, ?, ?> type) {
+            objects.know(type);
+        }
+
+        @Override
+        public boolean finishUpdate() {
+            return objects.finishUpdate();
+        }
+
+        @Override
+        public List<ObjectImage<?, ?, ?>> images() {
+            return objects.images();
+        }
+
+        @Override
+        public void rewind(Set<String> names, ObjectStore wanted) {
+            objects.rewind(state, names, wanted);
+        }
+
+        @Override
+        public void removeTraces() {
+            objects.removeTraces();
+        }
+
+        @Override
+        public void close() {
+            Replica.this.close();
+        }
     }
 
-    KnownTypes knownTypes() {
-        return unreadable.types();
-    }
-
-    ReplicaLock lock() {
-        return replicaLock;
-    }
-
-    UnreadableObjects unreadableObjects() {
-        return unreadable;
-    }
-
-    /* Receives a message whatever its timestamps are. The caller holds the lock. */
-    Reaction receiveTrusted(Incoming message) {
-        Reaction[] reaction = new Reaction[1];
-        state.settings().clock().acceptingAnyTime(() -> reaction[0] = protocol().reception.receive(message));
-        return reaction[0];
-    }
-
-    /** Returns the state, for tests and for the classes that serve crdt-spaces. */
+    /** Returns the state, for tests. */
     ReplicaState state() {
         return state;
     }

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -28,6 +29,9 @@ import org.crdt4j.platform.Clocks;
 import org.crdt4j.replica.compaction.ForgetAfter;
 import org.crdt4j.replica.listen.Callbacks;
 import org.crdt4j.replica.message.BatchLimits;
+import org.crdt4j.replica.parts.BuilderParts;
+import org.crdt4j.replica.parts.ReplicaParts;
+import org.crdt4j.replica.parts.Role;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.SyncRules;
 import org.jspecify.annotations.Nullable;
@@ -36,16 +40,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaBuilder {
 
     private static final Duration LONGEST_TIME_TO_LIVE = Duration.ofDays(3660);
-
-    /** Says what drives the compaction of a replica. */
-    enum Role {
-        /** The replica compacts by itself. */
-        INDEPENDENT,
-        /** A host such as a space or a shard tells it when to forget. */
-        HOSTED,
-        /** Like {@link #HOSTED}, for a short-lived copy, which reports nothing to the application. */
-        COPY
-    }
 
     final String name;
     final Map<String, Duration> timesToLive = new HashMap<>();
@@ -342,6 +336,52 @@ public final class ReplicaBuilder {
 
     Callbacks callbacks(BooleanSupplier isDurable) {
         return new Callbacks(isDurable, ticker, ForkJoinPool.commonPool(), listenerExecutor);
+    }
+
+    /** {@return the settings that only a host of replicas reads or makes} */
+    @InternalApi
+    @SuppressWarnings("exports") // only the package host calls it
+    public BuilderParts parts() {
+        return new Parts();
+    }
+
+    private final class Parts implements BuilderParts {
+
+        @Override
+        public Codec codec() {
+            return codec;
+        }
+
+        @Override
+        public Clock clock() {
+            return time;
+        }
+
+        @Override
+        public Map<String, Duration> timesToLive() {
+            return Map.copyOf(timesToLive);
+        }
+
+        @Override
+        public void setRole(Role newRole) {
+            role = newRole;
+        }
+
+        @Override
+        public void setIdentities(Supplier<ReplicaId> newIdentities) {
+            identities = newIdentities;
+        }
+
+        @Override
+        public void keepExpiredObjects() {
+            expiresObjects = false;
+        }
+
+        @Override
+        public ReplicaParts openCopy(Codec newCodec) {
+            role = Role.COPY;
+            return ReplicaBuilder.this.codec(newCodec).open().parts();
+        }
     }
 
     ReplicaBuilder batchLimits(BatchLimits newLimits) {

@@ -14,6 +14,7 @@ import org.crdt4j.op.OperationObject;
 import org.crdt4j.op.SourceConsumer;
 import org.crdt4j.op.SourceId;
 import org.crdt4j.op.SourcePartition;
+import org.crdt4j.replica.host.InitialContent;
 
 /**
  * A handle of an object of an operation-based type: a movable tree, your own operation-based type, or the operation-based form of a

@@ -18,6 +18,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
+import org.crdt4j.replica.parts.ObjectSource;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.write.Admission;
@@ -45,9 +46,16 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         access = new Access();
     }
 
-    /** Creates an instance whose handles do not use a replica. */
-    RoutedObjects(ObjectAccess access) {
-        this.access = access;
+    /**
+     * Creates an instance whose handles use no replica, and can only read.
+     *
+     * @param source finds the objects
+     * @param monitor is held by each query
+     */
+    @InternalApi
+    @SuppressWarnings("exports") // only the package host calls it
+    protected RoutedObjects(ObjectSource source, Object monitor) {
+        access = new ReadOnlyAccess(source, monitor);
     }
 
     /**
@@ -86,7 +94,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         return Optional.empty();
     }
 
-    /** Calls a listener when these objects are closed, see {@link CloseListeners#add}. By default it is never called. */
+    /** Calls a listener when these objects are closed, or at once if the closing has begun. By default it is never called. */
     @InternalApi
     public Subscription onClose(Runnable listener) {
         return () -> {};

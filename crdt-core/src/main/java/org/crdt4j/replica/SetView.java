@@ -8,6 +8,7 @@ import java.util.Spliterator;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.crdt4j.internal.LiveView;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only live view of a set. Iterators and streams see the set as it was when they were created. */

@@ -13,6 +13,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.DuplicateReplicaException;
+import org.crdt4j.replica.host.CheckedUpload;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.UploadReview;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +42,10 @@ final class CheckedUploadTest {
 
     private byte[] uploadOfOneItem() {
         client.map("items").put("key", new Item("drill"));
-        byte[] upload = ReplicaLog.of(client).upload(server.version(), 1 << 16).get(0);
+        byte[] upload = ReplicaHost.of(client)
+                .sending()
+                .upload(server.version(), 1 << 16)
+                .get(0);
         CREATED.get().set(0);
         return upload;
     }
@@ -51,7 +57,7 @@ final class CheckedUploadTest {
 
     @Test
     void withoutARule() {
-        CheckedUpload upload = ReplicaLog.of(server).check(uploadOfOneItem(), any -> true);
+        CheckedUpload upload = ReplicaHost.of(server).serving().check(uploadOfOneItem(), any -> true);
         assertTrue(upload.bytesFreed() < 0);
         assertEquals(1, upload.apply().size());
         assertAppliedAndDecodedOnce();
@@ -59,8 +65,10 @@ final class CheckedUploadTest {
 
     @Test
     void withARule() {
-        UploadReview review =
-                ReplicaLog.of(server).check(uploadOfOneItem(), any -> true).review(VersionVector.empty(), true);
+        UploadReview review = ReplicaHost.of(server)
+                .serving()
+                .check(uploadOfOneItem(), any -> true)
+                .review(VersionVector.empty(), true);
         assertEquals(Map.of(), review.ask(proposal -> {
             assertEquals(1, proposal.changes().size());
             return Optional.empty();
@@ -71,7 +79,7 @@ final class CheckedUploadTest {
 
     @Test
     void whenTheReplicaChangesAfterTheCheck() {
-        CheckedUpload upload = ReplicaLog.of(server).check(uploadOfOneItem(), any -> true);
+        CheckedUpload upload = ReplicaHost.of(server).serving().check(uploadOfOneItem(), any -> true);
         server.counter("other").increment();
         assertEquals(1, upload.apply().size());
         assertAppliedAndDecodedOnce();
@@ -80,8 +88,8 @@ final class CheckedUploadTest {
     @Test
     void eventsThatArriveAfterTheCheck_areNotStoredTwice() {
         byte[] bytes = uploadOfOneItem();
-        CheckedUpload first = ReplicaLog.of(server).check(bytes, any -> true);
-        CheckedUpload second = ReplicaLog.of(server).check(bytes, any -> true);
+        CheckedUpload first = ReplicaHost.of(server).serving().check(bytes, any -> true);
+        CheckedUpload second = ReplicaHost.of(server).serving().check(bytes, any -> true);
         assertEquals(1, first.apply().size());
         assertEquals(List.of(), second.apply());
     }
@@ -89,7 +97,7 @@ final class CheckedUploadTest {
     @Test
     void theChecksAreRepeatedAtAnotherVersion() {
         AtomicBoolean mayWrite = new AtomicBoolean(true);
-        CheckedUpload upload = ReplicaLog.of(server).check(uploadOfOneItem(), any -> mayWrite.get());
+        CheckedUpload upload = ReplicaHost.of(server).serving().check(uploadOfOneItem(), any -> mayWrite.get());
         server.counter("other").increment();
         mayWrite.set(false);
         assertThrows(DuplicateReplicaException.class, upload::apply);

@@ -25,6 +25,7 @@ import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.op.Sums;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ class EarlierValuesTest {
     }
 
     private static void send(Replica from, Replica to) {
-        ReplicaLog.of(to).replay(from.deltasSince(to.version()));
+        ReplicaHost.of(to).log().replay(from.deltasSince(to.version()));
     }
 
     private static Replica copyOf(Replica original, int id) {
@@ -53,7 +54,7 @@ class EarlierValuesTest {
     }
 
     private void restore(Replica earlier) {
-        ReplicaLog.of(replica).restore(earlier, any -> true);
+        ReplicaHost.of(replica).past().restore(earlier, any -> true);
     }
 
     /* an object at its default may be listed or not */
@@ -79,14 +80,14 @@ class EarlierValuesTest {
                 versions.add(copyOf(one, 9));
                 Replica earlier = versions.get(random.nextInt(versions.size()));
                 pushes.clear();
-                ReplicaLog.of(one).restore(earlier, any -> true);
+                ReplicaHost.of(one).past().restore(earlier, any -> true);
                 assertEquals(values(earlier), values(one), "seed " + seed);
-                ReplicaLog.of(one).restore(earlier, any -> true);
+                ReplicaHost.of(one).past().restore(earlier, any -> true);
                 assertTrue(pushes.size() <= 1, "seed " + seed);
                 send(one, peer);
                 assertEquals(values(earlier), values(peer), "seed " + seed);
                 RandomEdits.make(peer, random, 20);
-                ReplicaLog.of(one).removeTraces();
+                ReplicaHost.of(one).past().removeTraces();
                 assertEquals(values(earlier), values(one), "seed " + seed);
             }
             send(one, peer);
@@ -177,7 +178,7 @@ class EarlierValuesTest {
         assertTrue(message.contains("back: 'seen' (grow-only-set), 'stock' (bounded-counter)."), message);
         assertEquals(version, replica.version());
         assertEquals("text", values(replica).get("a"));
-        ReplicaLog.of(replica).restore(earlier, "a"::equals);
+        ReplicaHost.of(replica).past().restore(earlier, "a"::equals);
         assertNull(values(replica).get("a"));
     }
 

@@ -13,6 +13,8 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.replica.host.OwnChanges;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +53,8 @@ final class OwnChangesTest {
         Codec codec = Codec.builder().register(Badge.class, 100).build();
         try (Replica newer = Replica.builder("newer").codec(codec).open()) {
             newer.growOnlySet("unreadable badges").add(new Badge("gold"));
-            return new ArrayList<>(ReplicaLog.of(newer).upload(VersionVector.empty(), 1 << 20, 1 << 20, List::of));
+            return new ArrayList<>(
+                    ReplicaHost.of(newer).sending().upload(VersionVector.empty(), 1 << 20, 1 << 20, List::of));
         }
     }
 

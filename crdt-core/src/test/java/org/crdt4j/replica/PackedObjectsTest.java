@@ -16,6 +16,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.op.OpText;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.sequence.SequenceOperation;
 import org.junit.jupiter.api.Test;
@@ -178,10 +179,10 @@ class PackedObjectsTest {
             eu.set("dropped").delete();
         }
         deleteMost();
-        long before = ReplicaLog.of(eu).heap();
+        long before = ReplicaHost.of(eu).housekeeping().heap();
 
         assertEquals(NAMES, draftsIn(eu.deltasSince(VersionVector.empty())).size());
-        assertTrue(ReplicaLog.of(eu).heap() - before < 50 * NAMES);
+        assertTrue(ReplicaHost.of(eu).housekeeping().heap() - before < 50 * NAMES);
     }
 
     @ParameterizedTest

@@ -27,6 +27,7 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.sequence.Text;
@@ -62,7 +63,8 @@ class RefusedUploadTest {
     private void assertRefused(Class<? extends CrdtException> kind, String words) {
         VersionVector version = server.version();
         int objects = server.state().objects().size();
-        String message = assertThrows(kind, () -> ReplicaLog.of(server).receiveWhole(sent, SENDER::equals))
+        String message = assertThrows(
+                        kind, () -> ReplicaHost.of(server).serving().receiveWhole(sent, SENDER::equals))
                 .getMessage();
         assertTrue(message.contains(words), message);
         assertEquals(List.of(), heard);
@@ -91,8 +93,13 @@ class RefusedUploadTest {
 
     @Test
     void goodUpload_isAppliedOnce() {
-        assertEquals(1, ReplicaLog.of(server).receiveWhole(sent, SENDER::equals).size());
-        assertEquals(List.of(), ReplicaLog.of(server).receiveWhole(sent, SENDER::equals));
+        assertEquals(
+                1,
+                ReplicaHost.of(server)
+                        .serving()
+                        .receiveWhole(sent, SENDER::equals)
+                        .size());
+        assertEquals(List.of(), ReplicaHost.of(server).serving().receiveWhole(sent, SENDER::equals));
         assertEquals(1, heard.size());
     }
 
@@ -112,7 +119,8 @@ class RefusedUploadTest {
                 0,
                 row("pn", PnCounter.type(), PnCounter.type().bottom())));
         assertThrows(
-                DuplicateReplicaException.class, () -> ReplicaLog.of(server).receiveWhole(sent, any -> true));
+                DuplicateReplicaException.class,
+                () -> ReplicaHost.of(server).serving().receiveWhole(sent, any -> true));
     }
 
     @Test
@@ -241,7 +249,7 @@ class RefusedUploadTest {
         int accepted = 0;
         for (int attempt = 0; attempt < Scale.of(800); attempt++) {
             Replica target = Replica.builder("target").open();
-            ReplicaLog.of(target).replay(start);
+            ReplicaHost.of(target).log().replay(start);
             target.onChange("", heard::add);
             heard.clear();
             List<byte[]> damaged = new ArrayList<>(sent);
@@ -250,13 +258,13 @@ class RefusedUploadTest {
             damaged.get(index)[random.nextInt(sent.get(index).length)] += (byte) (1 << random.nextInt(8));
             List<byte[]> log = new ArrayList<>(start);
             try {
-                log.addAll(ReplicaLog.of(target).receiveWhole(damaged, SENDER::equals));
+                log.addAll(ReplicaHost.of(target).serving().receiveWhole(damaged, SENDER::equals));
                 accepted++;
             } catch (CrdtException refusal) {
                 assertEquals(List.of(), heard, "attempt " + attempt);
             }
             Replica reader = Replica.builder("reader").open();
-            ReplicaLog.of(reader).replay(log);
+            ReplicaHost.of(reader).log().replay(log);
             assertEquals(target.version(), reader.version(), "attempt " + attempt);
             assertTrue(target.state().isSettled(), "attempt " + attempt);
             assertTrue(target.state().history().early().isEmpty());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.junit.jupiter.api.Test;
 
 /** Two clients bring the same lost events to a server, and one of them has only the state in which they were removed again. */
@@ -31,10 +32,10 @@ final class UploadAfterRestoreTest {
                 ann.set("set").remove("x");
                 ann.text("text").delete(0, 1);
 
-                List<byte[]> anns = ReplicaLog.of(ann).upload(VersionVector.empty(), 1 << 16);
-                List<byte[]> bobs = ReplicaLog.of(bob).upload(VersionVector.empty(), 1 << 16);
-                ReplicaLog.of(server).receiveWhole(bobs, any -> true);
-                ReplicaLog.of(server).receiveWhole(anns, any -> true);
+                List<byte[]> anns = ReplicaHost.of(ann).sending().upload(VersionVector.empty(), 1 << 16);
+                List<byte[]> bobs = ReplicaHost.of(bob).sending().upload(VersionVector.empty(), 1 << 16);
+                ReplicaHost.of(server).serving().receiveWhole(bobs, any -> true);
+                ReplicaHost.of(server).serving().receiveWhole(anns, any -> true);
 
                 assertEquals(Set.of(), server.set("set").elements());
                 assertEquals("b", server.text("text").toString());

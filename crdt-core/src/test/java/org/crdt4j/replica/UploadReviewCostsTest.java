@@ -13,6 +13,9 @@ import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.host.CheckedUpload;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.UploadReview;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,16 +64,20 @@ final class UploadReviewCostsTest {
             long[] bytes = new long[UPLOADS];
             for (int index = 0; index < UPLOADS; index++) {
                 add.accept(client, entries + index);
-                byte[] upload =
-                        ReplicaLog.of(client).upload(server.version(), 1 << 16).get(0);
+                byte[] upload = ReplicaHost.of(client)
+                        .sending()
+                        .upload(server.version(), 1 << 16)
+                        .get(0);
                 long before = threads.getCurrentThreadAllocatedBytes();
-                UploadReview review = ReplicaLog.of(server).check(upload, any -> true).review(VersionVector.empty(), true);
+                UploadReview review = ReplicaHost.of(server)
+                        .serving()
+                        .check(upload, any -> true)
+                        .review(VersionVector.empty(), true);
                 assertEquals(Map.of(), review.ask(proposal -> {
                     assertEquals(query.apply(proposal.objects(false)), query.apply(proposal.objects(true)));
                     return proposal.changes().size() == 1 ? Optional.empty() : Optional.of("no report");
                 }));
-                assertTrue(review.apply(
-                        CheckedUpload::apply, () -> false));
+                assertTrue(review.apply(CheckedUpload::apply, () -> false));
                 bytes[index] = threads.getCurrentThreadAllocatedBytes() - before;
             }
             assertEquals(client.version(), server.version());

@@ -26,6 +26,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.set.GrowOnlySet;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class UploadTest {
         Replica loaded = open(id, deviceAhead::get);
         List<byte[]> snapshot = new ArrayList<>();
         replica.messagesSince(VersionVector.empty()).forEachRemaining(snapshot::add);
-        ReplicaLog.of(loaded).replay(snapshot);
+        ReplicaHost.of(loaded).log().replay(snapshot);
         return loaded;
     }
 
@@ -65,20 +66,20 @@ class UploadTest {
 
     private static void send(List<byte[]> parts, Replica to, Predicate<ReplicaId> mayWrite, List<byte[]> log) {
         for (byte[] part : parts) {
-            log.addAll(ReplicaLog.of(to).receiveWhole(List.of(part), mayWrite));
+            log.addAll(ReplicaHost.of(to).serving().receiveWhole(List.of(part), mayWrite));
             assertTrue(to.state().isSettled());
             assertTrue(to.state().history().early().isEmpty());
         }
     }
 
     private List<byte[]> upload(Replica from, int maxBytes) {
-        List<byte[]> parts = ReplicaLog.of(from).upload(server.version(), maxBytes);
+        List<byte[]> parts = ReplicaHost.of(from).sending().upload(server.version(), maxBytes);
         send(parts, server, from.id()::equals, serverLog);
         return parts;
     }
 
     private static void download(Replica from, Replica to) {
-        ReplicaLog.of(to).replay(from.deltasSince(to.version()));
+        ReplicaHost.of(to).log().replay(from.deltasSince(to.version()));
     }
 
     @Test
@@ -92,12 +93,12 @@ class UploadTest {
             for (int round = 0; round < 5; round++) {
                 writer.update(tx -> RandomEdits.makeSingly(tx, random, 20 * random.nextInt(10)));
                 RandomEdits.make(writer, random, 40);
-                List<byte[]> joined = ReplicaLog.of(writer).join(pushes);
+                List<byte[]> joined = ReplicaHost.of(writer).log().join(pushes);
                 assertEquals(
-                        ReplicaLog.of(reader).objectsIn(pushes),
-                        ReplicaLog.of(reader).objectsIn(joined));
-                assertFalse(ReplicaLog.of(reader).objectsIn(joined).isEmpty());
-                ReplicaLog.of(reader).replay(joined);
+                        ReplicaHost.of(reader).log().objectsIn(pushes),
+                        ReplicaHost.of(reader).log().objectsIn(joined));
+                assertFalse(ReplicaHost.of(reader).log().objectsIn(joined).isEmpty());
+                ReplicaHost.of(reader).log().replay(joined);
                 pushes.clear();
                 assertEquals(RandomEdits.values(writer), RandomEdits.values(reader), "seed " + seed);
                 assertEquals(writer.version(), reader.version());
@@ -114,14 +115,14 @@ class UploadTest {
             client.text("text").append("a");
             client.counter("keys").increment();
         }
-        assertEquals(1, ReplicaLog.of(client).join(pushes).size());
+        assertEquals(1, ReplicaHost.of(client).log().join(pushes).size());
 
         pushes.clear();
         for (int object = 0; object < 50; object++) {
             client.counter("n" + object).increment();
             client.counter("n" + object).increment();
         }
-        assertEquals(50, ReplicaLog.of(client).join(pushes).size());
+        assertEquals(50, ReplicaHost.of(client).log().join(pushes).size());
     }
 
     @Test
@@ -136,7 +137,8 @@ class UploadTest {
         client.text("t").append("e");
         pushes.remove(3);
 
-        assertArrayEquals(pushes.toArray(), ReplicaLog.of(client).join(pushes).toArray());
+        assertArrayEquals(
+                pushes.toArray(), ReplicaHost.of(client).log().join(pushes).toArray());
     }
 
     @Test
@@ -153,7 +155,7 @@ class UploadTest {
         reloaded.onPush(stored::add);
         reloaded.text("paper").insert(9_000, "y");
 
-        assertShort(ReplicaLog.of(resumed(reloaded)).upload(server.version(), LARGE, LARGE, () -> stored));
+        assertShort(ReplicaHost.of(resumed(reloaded)).sending().upload(server.version(), LARGE, LARGE, () -> stored));
         assertShort(upload(reloaded, LARGE));
         assertEquals(List.of(), upload(reloaded, LARGE));
     }
@@ -184,7 +186,8 @@ class UploadTest {
                 }
                 Replica device = devices[index];
                 int most = random.nextBoolean() ? PART : LARGE;
-                List<byte[]> parts = ReplicaLog.of(device)
+                List<byte[]> parts = ReplicaHost.of(device)
+                        .sending()
                         .upload(
                                 hub.version(),
                                 seed % 2 == 0 ? most : PART,
@@ -200,7 +203,7 @@ class UploadTest {
             }
             download(hub, devices[0]);
             Replica other = open(5, () -> 0);
-            ReplicaLog.of(other).replay(log);
+            ReplicaHost.of(other).log().replay(log);
             for (Replica each : List.of(devices[0], devices[1], other)) {
                 assertEquals(RandomEdits.values(hub), RandomEdits.values(each), "seed " + seed);
                 assertEquals(hub.version(), each.version(), "seed " + seed);
@@ -222,7 +225,8 @@ class UploadTest {
                 restored = round == 2 ? reloaded(writers[2], 1) : restored;
             }
             Replica device = resumed(writers[2]);
-            List<byte[]> parts = ReplicaLog.of(device).upload(restored.version(), seed % 2 == 0 ? PART : LARGE);
+            List<byte[]> parts =
+                    ReplicaHost.of(device).sending().upload(restored.version(), seed % 2 == 0 ? PART : LARGE);
             send(parts, restored, any -> true, new ArrayList<>());
 
             assertEquals(RandomEdits.values(device), RandomEdits.values(restored), "seed " + seed);
@@ -273,7 +277,7 @@ class UploadTest {
 
         deviceAhead.set(0);
         Replica restarted = reloaded(client, 3); // under another identity
-        send(ReplicaLog.of(restarted).upload(server.version(), PART), server, id -> true, serverLog);
+        send(ReplicaHost.of(restarted).sending().upload(server.version(), PART), server, id -> true, serverLog);
         assertEquals(RandomEdits.values(restarted), RandomEdits.values(server));
         assertEquals(4, RandomEdits.values(server).size());
         assertEquals(
@@ -294,14 +298,14 @@ class UploadTest {
             run.onPush(stored::add);
             run.<Integer>set("starts").add(start);
         }
-        ReplicaLog log = ReplicaLog.of(client);
-        log.replay(stored);
+        ReplicaHost host = ReplicaHost.of(client);
+        host.log().replay(stored);
 
         for (List<byte[]> parts : List.of(
-                log.upload(VersionVector.empty(), LARGE, LARGE, () -> stored),
-                log.uploadOfState(VersionVector.empty(), LARGE, LARGE))) {
+                host.sending().upload(VersionVector.empty(), LARGE, LARGE, () -> stored),
+                host.sending().uploadOfState(VersionVector.empty(), LARGE, LARGE))) {
             assertTrue(parts.stream()
-                    .allMatch(part -> log.lastEventsIn(List.of(part)).size() <= 1_024));
+                    .allMatch(part -> host.serving().lastEventsIn(List.of(part)).size() <= 1_024));
             Replica empty = open(1, () -> 0);
             send(parts, empty, any -> true, new ArrayList<>());
             assertEquals(1_100, empty.set("starts").size());
@@ -318,7 +322,7 @@ class UploadTest {
                     .open();
             newer.set("labels").addAll(List.of("kept", "removed"));
             Replica older = open(2, () -> 0);
-            ReplicaLog.of(older).replay(newer.deltasSince(older.version()));
+            ReplicaHost.of(older).log().replay(newer.deltasSince(older.version()));
             older.set("labels").remove("removed");
             older = starts == 1 ? older : reloaded(older, 3);
             older.set("labels").add("added");
@@ -328,7 +332,7 @@ class UploadTest {
             older = resumed(older);
             assertEquals(1, older.unreadable().size());
 
-            List<byte[]> parts = ReplicaLog.of(older).upload(newer.version(), PART);
+            List<byte[]> parts = ReplicaHost.of(older).sending().upload(newer.version(), PART);
             send(parts, newer, any -> true, new ArrayList<>());
             assertEquals(
                     Set.of("kept", "added", new Label("new")),
@@ -345,10 +349,10 @@ class UploadTest {
         client.succession().handOver(ReplicaId.of(8));
         client.counter("n").increment();
 
-        send(ReplicaLog.of(client).upload(server.version(), PART), server, id -> true, serverLog);
+        send(ReplicaHost.of(client).sending().upload(server.version(), PART), server, id -> true, serverLog);
 
         assertEquals(2, server.counter("n").value());
         assertEquals(1, server.state().objects().size());
-        assertEquals(List.of(), ReplicaLog.of(client).upload(server.version(), PART));
+        assertEquals(List.of(), ReplicaHost.of(client).sending().upload(server.version(), PART));
     }
 }

@@ -17,7 +17,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -259,7 +259,7 @@ class PuttingBackTest {
             ship.counter("days").increment();
         }
         Way.ROWS.send(ship, port);
-        List<byte[]> parts = ReplicaLog.of(port).upload(office.version(), 1_024);
+        List<byte[]> parts = ReplicaHost.of(port).sending().upload(office.version(), 1_024);
         assertTrue(parts.size() > 1);
         return parts;
     }

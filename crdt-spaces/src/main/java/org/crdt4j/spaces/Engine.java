@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.crdt4j.replica.CloseListeners;
+import org.crdt4j.internal.CloseListeners;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;

@@ -109,7 +109,7 @@ public final class Space extends RoutedObjects {
     @InternalApi
     @Override
     public Subscription onClose(Runnable listener) {
-        return engine.closeListeners.add(listener);
+        return engine.closeListeners.add(listener)::run;
     }
 
     /** Changes several objects of this space as one event, like {@link Replica#update}. */

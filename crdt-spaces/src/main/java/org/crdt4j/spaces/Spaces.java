@@ -142,7 +142,7 @@ public final class Spaces implements AutoCloseable {
     /** Calls a listener when these spaces are closed, or at once if they are. It must not block. */
     @InternalApi
     public Subscription onClose(Runnable listener) {
-        return engine.closeListeners.add(listener);
+        return engine.closeListeners.add(listener)::run;
     }
 
     /** {@return the figures for metrics and health checks} */

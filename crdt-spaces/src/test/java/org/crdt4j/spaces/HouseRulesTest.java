@@ -19,6 +19,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Map;
 import org.crdt4j.house.CommonRules;
+import org.crdt4j.house.CoreAccess;
 import org.crdt4j.house.Impurity;
 
 /** The rules of this module. Those that the modules share are shown to catch something in {@code crdt-core}. */
@@ -121,6 +122,9 @@ final class HouseRulesTest {
     @ArchTest
     static final ArchRule noKryoAndNoSql =
             noClasses().should().dependOnClassesThat().resideInAnyPackage("com.esotericsoftware..", "java.sql..");
+
+    @ArchTest
+    static final ArchRule oneWayIntoTheCore = CoreAccess.onlyThroughTheHostOr("platform", "internal.CloseListeners", "crdt.PrintableText", "crdt.RightsRule", "codec.ClassConflict", "codec.ClassLayout", "codec.ClassLayouts", "document.Document.field", "document.Document.hiddenParts", "document.Document.readAny", "document.Policy", "document.ProtectedItems", "replica.Replica.readTogether", "replica.Replica.trim", "replica.RoutedObjects", "replica.queue.Entry", "replica.queue.Reissued", "replica.queue.Verdicts");
 
     @ArchTest
     static final ArchTests common = ArchTests.in(CommonRules.class);

@@ -25,8 +25,8 @@ import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.ReplicatedCounter;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -77,7 +77,7 @@ final class TagsTest {
                 done(CompletableFuture.runAsync(
                         () -> stored(other, () -> other.counter("n").increment())));
                 positions.add(database.read("shop", 0).head().position());
-                return ReplicaLog.of(loaded.replica()).importOne(message);
+                return ReplicaHost.of(loaded.replica()).log().importOne(message);
             });
             return loaded.confirmation();
         }));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Queue;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.protocol.DeviceKey;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
@@ -75,7 +75,7 @@ final class BareClient implements SocketSession {
             ask();
         } else if (frame instanceof Frame.State state && state.verdict() == Frame.Verdict.WRITABLE) {
             server = state.version().applyTo(server);
-            ReplicaLog.of(replica).replay(Frames.unpack(state.data()));
+            ReplicaHost.of(replica).log().replay(Frames.unpack(state.data()));
             for (; arrived < replica.counter("by/" + (1 - side)).value(); arrived++) {
                 expected.remove().run();
             }
@@ -88,7 +88,7 @@ final class BareClient implements SocketSession {
         if (isAsking) {
             return;
         }
-        List<byte[]> parts = ReplicaLog.of(replica).upload(server, MESSAGE_BYTES);
+        List<byte[]> parts = ReplicaHost.of(replica).sending().upload(server, MESSAGE_BYTES);
         if (isOutdated || !parts.isEmpty()) {
             isAsking = true;
             isOutdated = false;

@@ -23,7 +23,12 @@ public final class Incoming {
     private final @Nullable Incoming enclosed;
     private final @Nullable DeltaSource deltas;
 
-    private Incoming(Codec codec, byte[] bytes, @Nullable Message message, @Nullable Incoming enclosed, @Nullable DeltaSource deltas) {
+    private Incoming(
+            Codec codec,
+            byte[] bytes,
+            @Nullable Message message,
+            @Nullable Incoming enclosed,
+            @Nullable DeltaSource deltas) {
         this.codec = codec;
         this.bytes = bytes;
         this.message = message;
@@ -44,7 +49,8 @@ public final class Incoming {
             Objects.requireNonNull(bytes, "message");
             Message message = prepare(bytes);
             byte[] inner = message instanceof Message.Capabilities capabilities ? capabilities.enclosed() : null;
-            Incoming enclosed = inner == null ? null : new Incoming(settings.codec(), inner, prepare(inner), null, null);
+            Incoming enclosed =
+                    inner == null ? null : new Incoming(settings.codec(), inner, prepare(inner), null, null);
             return new Incoming(settings.codec(), bytes, message, enclosed, null);
         }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What the history of a space needs of the objects. {@code ReplicaLog} calls it.
+ * What the history of a space needs of the objects. {@code Past} calls it.
  *
  * <ul>
  *   <li>{@code Restoring} takes an object back to an earlier value.

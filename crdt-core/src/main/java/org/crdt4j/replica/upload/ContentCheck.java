@@ -39,7 +39,8 @@ final class ContentCheck {
 
     private record Delivered(long generation, VersionVector operations) {}
 
-    ContentCheck(ReplicaState state, Predicate<ReplicaId> mayWrite, Function<ReplicaId, Long> reached, UploadDeltas deltas) {
+    ContentCheck(
+            ReplicaState state, Predicate<ReplicaId> mayWrite, Function<ReplicaId, Long> reached, UploadDeltas deltas) {
         this.state = state;
         this.mayWrite = mayWrite;
         this.reached = reached;

@@ -39,7 +39,8 @@ public final class UploadCheck {
     /* by name and type; a new object has to be the same for all pushes */
     private final Map<List<String>, ObjectEntry<?, ?, ?>> entries = new HashMap<>();
 
-    public UploadCheck(ReplicaState state, UnreadableObjects unreadable, Predicate<ReplicaId> mayWrite, UploadDeltas deltas) {
+    public UploadCheck(
+            ReplicaState state, UnreadableObjects unreadable, Predicate<ReplicaId> mayWrite, UploadDeltas deltas) {
         this.state = state;
         this.unreadable = unreadable;
         Map<ReplicaId, Boolean> answers = new HashMap<>();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Prepares changes for a log that several processes share, and for a server that does not trust their sender. {@code ReplicaLog} calls it.
+ * Prepares changes for a log that several processes share, and for a server that does not trust their sender. The package {@code host} calls it.
  *
  * <ul>
  *   <li>{@code PushJoin} makes one push of several.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the messages of a log to a replica. */
@@ -21,7 +21,7 @@ public final class Replay {
      * @return why something was not applied, or null. A reader must not pass such messages, since they may be taken later
      */
     public static @Nullable String apply(Replica replica, List<byte[]> messages) {
-        Function<byte[], Reaction> receiver = ReplicaLog.of(replica)::replayOne;
+        Function<byte[], Reaction> receiver = ReplicaHost.of(replica).log()::replayOne;
         String problem = null;
         for (byte[] message : messages) {
             String reason = apply(receiver, message);

@@ -17,7 +17,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,7 +134,7 @@ public final class Unconfirmed {
 
     /** Begins to take the local events of the replica. */
     public void attach() {
-        ReplicaLog.of(replica).attach(this::take, this::changeEnded);
+        ReplicaHost.of(replica).log().attach(this::take, this::changeEnded);
     }
 
     /** Sets a listener for the local events, except for those that received changes cause. It runs under the lock of the replica. */
@@ -199,7 +199,7 @@ public final class Unconfirmed {
      * @return the size of these messages
      */
     public long receive(@Nullable String author, Consumer<List<byte[]>> apply) {
-        return ReplicaLog.of(replica).atomically(() -> {
+        return ReplicaHost.of(replica).atomically(() -> {
             List<byte[]> messages = new ArrayList<>();
             int index = heldBack.size();
             isReceiving = true;

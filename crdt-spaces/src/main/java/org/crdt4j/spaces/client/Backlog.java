@@ -14,8 +14,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.InitialContent;
-import org.crdt4j.replica.UnsentQueue;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.queue.Entry;
 import org.crdt4j.replica.queue.Verdicts;
 import org.crdt4j.spaces.loaded.LoadedSpace;
@@ -52,7 +51,7 @@ final class Backlog {
         this.loaded = loaded;
         version = loaded.replica().version();
         confirmed = track.cursor.signed().version().join(server);
-        dropped = InitialContent.of(loaded.replica()).withdrawnUnsent(confirmed);
+        dropped = ReplicaHost.of(loaded.replica()).initial().withdrawnUnsent(confirmed);
         held = new ArrayList<>(track.client.shelf.inSpace(track.space));
         held.removeIf(work -> !version.covers(work.end()) || confirmed.covers(work.lastEvent()));
         held.removeAll(held.stream()
@@ -80,7 +79,8 @@ final class Backlog {
 
     private List<Entry> entriesBeyond(VersionVector seen) {
         Set<String> watched = objectsOf(held);
-        return UnsentQueue.of(loaded.replica())
+        return ReplicaHost.of(loaded.replica())
+                .unsent()
                 .entries(
                         seen,
                         UploadParts.largest(track.client),

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
-import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.OwnChanges;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.store.Store;
@@ -63,7 +63,7 @@ final class Departure implements LastChanges.Keeper {
             return;
         }
         /* An application that keeps writing would make each attempt fail, so it has to wait from now on. */
-        ReplicaLog.of(loaded.replica()).atomically(() -> {
+        ReplicaHost.of(loaded.replica()).atomically(() -> {
             boolean isDeleted = false;
             while (!isDeleted) {
                 isDeleted = tryToDelete(loaded);
@@ -73,7 +73,7 @@ final class Departure implements LastChanges.Keeper {
     }
 
     private boolean tryToDelete(LoadedSpace loaded) {
-        Taken now = ReplicaLog.of(loaded.replica()).atomically(() -> {
+        Taken now = ReplicaHost.of(loaded.replica()).atomically(() -> {
             Taken found = take(loaded);
             lastChange = DeviceSpace.of(loaded).lastChanges.lastNumber();
             return found;
@@ -157,7 +157,7 @@ final class Departure implements LastChanges.Keeper {
         if (track.hasUnsent()) { // the count may include changes of the closed copy
             track.sentEdits = client.spaces.use(
                     track.space,
-                    loaded -> ReplicaLog.of(loaded.replica())
+                    loaded -> ReplicaHost.of(loaded.replica())
                             .atomically(
                                     () -> loaded.replica().version().isEmpty() ? track.edits.get() : track.sentEdits));
         }

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.OwnChanges;
-import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.replica.UnsentQueue;
+import org.crdt4j.replica.host.OwnChanges;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.UnsentQueue;
 import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.replica.queue.Verdicts;
 import org.crdt4j.spaces.cache.Unconfirmed;
@@ -37,7 +37,7 @@ final class DeviceLog {
     DeviceLog(Store store, DeviceSpace loaded, Settings settings) {
         this.loaded = loaded;
         this.settings = settings;
-        queue = UnsentQueue.of(loaded.replica());
+        queue = ReplicaHost.of(loaded.replica()).unsent();
         Unconfirmed.Batch open = loaded.unconfirmed().batch(); // first, since it may be stored meanwhile
         Store.Log log = store.read(loaded.name(), 0);
         Store.Snapshot state = log.snapshot();
@@ -86,7 +86,8 @@ final class DeviceLog {
         });
         reception.run();
         boolean unusedToo = loaded.addMessages(stored -> {
-            ReplicaLog.of(loaded.replica())
+            ReplicaHost.of(loaded.replica())
+                    .log()
                     .replay(step.additions()); // the objects have them already, but the version does not
             stored.addAll(step.additions());
         });

@@ -14,7 +14,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Replay;
@@ -109,7 +109,7 @@ final class DeviceSpace extends LoadedSpace {
     @Override
     protected void loaded() {
         unconfirmed.onMade(event -> made(CausalContext.ofInterval(event.origin(), event.first(), event.last())));
-        ReplicaLog.of(replica()).setRightsRule(new Unclaimed(true));
+        ReplicaHost.of(replica()).housekeeping().setRightsRule(new Unclaimed(true));
         client.otherPrograms.loaded(name(), head());
     }
 
@@ -155,10 +155,11 @@ final class DeviceSpace extends LoadedSpace {
                 SERVER,
                 log -> around.accept(log, () -> {
                     log.addAll(messages);
-                    VersionVector forgotten = ReplicaLog.of(replica()).forgottenEvents();
+                    VersionVector forgotten =
+                            ReplicaHost.of(replica()).housekeeping().forgottenEvents();
                     problem.set(Replay.apply(replica(), messages));
-                    hasForgottenMore =
-                            !forgotten.covers(ReplicaLog.of(replica()).forgottenEvents());
+                    hasForgottenMore = !forgotten.covers(
+                            ReplicaHost.of(replica()).housekeeping().forgottenEvents());
                 })));
         return problem.get();
     }
@@ -181,7 +182,7 @@ final class DeviceSpace extends LoadedSpace {
     @Override
     protected void afterRead(LogRead read) {
         if (read.hasReplacements() && !isStale()) {
-            ReplicaLog.of(replica()).atomically(() -> {
+            ReplicaHost.of(replica()).atomically(() -> {
                 readLog().follow(read.replacements());
                 return true;
             });

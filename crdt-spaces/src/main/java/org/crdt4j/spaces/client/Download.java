@@ -4,7 +4,7 @@ package org.crdt4j.spaces.client;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.protocol.Block;
 import org.crdt4j.spaces.protocol.BlockReader;
 import org.crdt4j.spaces.protocol.Capability;
@@ -86,7 +86,7 @@ final class Download {
     }
 
     /** Returns the messages, once all bytes have come. */
-    List<byte[]> messages(ReplicaLog log) {
+    List<byte[]> messages(SharedLog log) {
         BlockReader complete = blocks;
         unsaved.clear();
         held = List.of();

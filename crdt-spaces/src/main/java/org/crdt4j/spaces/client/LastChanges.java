@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.runtime.Diagnostics;
 
@@ -80,7 +80,7 @@ final class LastChanges {
 
     private void passOn(Keeper keeper) {
         try {
-            ReplicaLog.of(replica).atomically(() -> take(keeper));
+            ReplicaHost.of(replica).atomically(() -> take(keeper));
         } catch (RuntimeException failure) { // onLost gets them all the same
             if (!isClosed) {
                 diagnostics.failed("the last changes of space '" + space + "' cannot be set aside", failure);

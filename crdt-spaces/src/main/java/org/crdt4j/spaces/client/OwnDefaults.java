@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
-import org.crdt4j.replica.InitialContent;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.InitialContent;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.initial.Claims;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Capability;
@@ -36,7 +36,7 @@ final class OwnDefaults {
         List<byte[]> plain = work.stream()
                 .filter(message -> message[0] == Codec.FORMAT_VERSION)
                 .toList();
-        VersionVector inWork = ReplicaLog.of(loaded.replica()).lastEventsIn(plain);
+        VersionVector inWork = ReplicaHost.of(loaded.replica()).serving().lastEventsIn(plain);
         return inWork.origins().stream()
                 .anyMatch(origin -> InitialContent.isContent(origin)
                         && !InitialContent.isWithdrawnIn(inWork, origin)
@@ -47,7 +47,8 @@ final class OwnDefaults {
     /** Claims the initial content in work that returns to its space. The first claims were deleted with the space. */
     static void claimAgain(Client client, LoadedSpace loaded, List<byte[]> work) {
         Claims claims = new Claims(client.spaces.deviceStore(), loaded.name());
-        for (InitialContent.Event content : InitialContent.of(loaded.replica()).contentInWork(work)) {
+        for (InitialContent.Event content :
+                ReplicaHost.of(loaded.replica()).initial().contentInWork(work)) {
             if (loaded.replica().version().get(content.identity()) == 0) {
                 InitialContent.Event unused = claims.claim(loaded.head().generation(), content);
             }
@@ -60,14 +61,14 @@ final class OwnDefaults {
      */
     static @Nullable String receive(Track track, LoadedSpace loaded, List<byte[]> answer, VersionVector server) {
         Client client = track.client;
-        InitialContent initial = InitialContent.of(loaded.replica());
+        InitialContent initial = ReplicaHost.of(loaded.replica()).initial();
         List<byte[]> doubtful =
                 new Claims(client.spaces.deviceStore(), loaded.name()).messagesOf(initial.inDoubt(server));
         if (doubtful.isEmpty()) {
             return DeviceSpace.of(loaded).receive(answer);
         }
         AtomicReference<@Nullable String> problem = new AtomicReference<>();
-        return ReplicaLog.of(loaded.replica())
+        return ReplicaHost.of(loaded.replica())
                 .atomically(() -> {
                     List<byte[]> late = initial.tooLate(
                             answer,
@@ -90,7 +91,8 @@ final class OwnDefaults {
     }
 
     private static Step stepFor(Track track, LoadedSpace loaded, List<byte[]> late) {
-        track.heldBack.forgetContentIn(ReplicaLog.of(loaded.replica()).lastEventsIn(late));
+        track.heldBack.forgetContentIn(
+                ReplicaHost.of(loaded.replica()).serving().lastEventsIn(late));
         Step step = new Step(new Backlog(track, loaded, VersionVector.empty()));
         step.verdicts.dropDefaults(late, RIVAL);
         return step;
@@ -101,14 +103,14 @@ final class OwnDefaults {
             Track track, LoadedSpace loaded, List<byte[]> late, List<byte[]> arriving) {
         return DeviceSpace.of(loaded).receive(arriving, (log, reception) -> {
             List<Function<ReplicaId, Optional<byte[]>>> edits = late.stream()
-                    .map(InitialContent.of(loaded.replica())::takeEditsOf)
+                    .map(ReplicaHost.of(loaded.replica()).initial()::takeEditsOf)
                     .toList();
             try {
                 reception.run();
             } finally {
                 edits.forEach(edit -> edit.apply(track.client.device.newIdentity(track.space))
                         .ifPresent(push -> {
-                            ReplicaLog.of(loaded.replica()).replay(List.of(push));
+                            ReplicaHost.of(loaded.replica()).log().replay(List.of(push));
                             log.add(push);
                         }));
             }

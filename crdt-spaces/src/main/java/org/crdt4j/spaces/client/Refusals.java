@@ -13,8 +13,8 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
-import org.crdt4j.replica.InitialContent;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.InitialContent;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.queue.Entry;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.SyncReason;
@@ -87,7 +87,7 @@ record Refusals(
     private <R> R withBacklog(Function<Backlog, R> code) {
         return track.client.spaces.use(
                 track.space,
-                loaded -> ReplicaLog.of(loaded.replica())
+                loaded -> ReplicaHost.of(loaded.replica())
                         .atomically(() -> code.apply(new Backlog(track, loaded, server))));
     }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.platform.Logger.Level;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
@@ -129,7 +129,7 @@ final class Round {
         SignedVersion signed = track.cursor.signed();
         client.spaces.use(track.space, loaded -> {
             if (part.length > 0) {
-                lastEventsOfPart = ReplicaLog.of(loaded.replica()).lastEventsIn(List.of(part));
+                lastEventsOfPart = ReplicaHost.of(loaded.replica()).serving().lastEventsIn(List.of(part));
             }
             VersionDiff has =
                     VersionDiff.between(signed.version(), loaded.replica().version());
@@ -231,7 +231,8 @@ final class Round {
         VersionVector server = answer.version().applyTo(known);
         SignedVersion signed = new SignedVersion(answer.generation(), known.join(server), answer.signature());
         client.spaces.use(track.space, loaded -> {
-            List<byte[]> messages = changes.messages(ReplicaLog.of(loaded.replica()));
+            List<byte[]> messages =
+                    changes.messages(ReplicaHost.of(loaded.replica()).log());
             /* first, so that it is in the commit of the changes */
             client.cursors.move(track, new Cursor(loaded.head().generation(), signed, Frame.NO_TAG, before.sentUpTo()));
             String problem = messages.isEmpty() ? null : OwnDefaults.receive(track, loaded, messages, server);

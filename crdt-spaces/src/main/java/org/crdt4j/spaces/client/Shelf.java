@@ -18,10 +18,11 @@ import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
-import org.crdt4j.replica.OwnChanges;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.host.OwnChanges;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Entries;
@@ -463,7 +464,7 @@ final class Shelf {
                             + "' is no longer set aside: it was discarded, has returned to its space, or has become a part of newer work");
         }
         Replica copy = client.spaces.settings().replica(work.space()).open();
-        ReplicaLog log = ReplicaLog.of(copy);
+        SharedLog log = ReplicaHost.of(copy).log();
         log.skipTo(work.base());
         for (byte[] message : OwnChanges.readable(copy, Entries.unpack(changes), Entries.unpack(surroundings))) {
             String problem = Replay.apply(log::importOne, message);

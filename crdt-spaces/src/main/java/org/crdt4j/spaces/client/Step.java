@@ -12,7 +12,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.OwnChanges;
+import org.crdt4j.replica.host.OwnChanges;
 import org.crdt4j.replica.queue.Entry;
 import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.replica.queue.Reissued.Piece;

@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.UnsentQueue;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.UnsentQueue;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.log.LogRead;
@@ -36,7 +37,8 @@ final class UnsentPushes {
     static @Nullable UnsentPushes of(Settings settings, String space, LogRead whole, VersionVector confirmed) {
         UnsentQueue.Parts parts;
         try (Replica reader = settings.replica(space).open()) {
-            parts = UnsentQueue.of(reader)
+            parts = ReplicaHost.of(reader)
+                    .unsent()
                     .divide(whole.messages(reader), confirmed)
                     .orElse(null);
         }

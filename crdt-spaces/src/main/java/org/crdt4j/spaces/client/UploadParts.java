@@ -10,8 +10,8 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
-import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.replica.UnsentQueue;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.Sending;
 import org.crdt4j.replica.queue.Entry;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Capability;
@@ -30,7 +30,7 @@ final class UploadParts {
     private final Track track;
     private final Backlog backlog;
     private final VersionVector server;
-    private final ReplicaLog log;
+    private final Sending sending;
     private final int partBytes;
     private final int wholeBytes;
 
@@ -39,7 +39,7 @@ final class UploadParts {
         this.server = server;
         client = track.client;
         backlog = new Backlog(track, loaded, server);
-        log = ReplicaLog.of(loaded.replica());
+        sending = ReplicaHost.of(loaded.replica()).sending();
         int most = client.connection.maxMessageBytes();
         partBytes = Math.min(PART_BYTES, most / 4);
         wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * backlog.version.size();
@@ -63,7 +63,8 @@ final class UploadParts {
     static UploadPlan plan(Track track, LoadedSpace loaded, VersionVector server) {
         Optional<UploadPlan> plan = Optional.empty();
         while (plan.isEmpty()) {
-            plan = ReplicaLog.of(loaded.replica()).atomically(() -> new UploadParts(track, loaded, server).tryToPlan());
+            plan = ReplicaHost.of(loaded.replica())
+                    .atomically(() -> new UploadParts(track, loaded, server).tryToPlan());
         }
         return plan.get();
     }
@@ -118,14 +119,14 @@ final class UploadParts {
             parts.clear();
             parts.addAll(
                     track.form == UploadForm.STATE
-                            ? log.uploadOfState(base, partBytes, wholeBytes)
-                            : log.upload(base, partBytes, wholeBytes, backlog::stored));
+                            ? sending.uploadOfState(base, partBytes, wholeBytes)
+                            : sending.upload(base, partBytes, wholeBytes, backlog::stored));
         }
         Set<ReplicaId> due = isState || !included.isEmpty() ? Set.of() : track.heldBack.due(backlog);
         List<byte[]> attempt = due.isEmpty() ? List.of() : asMade(backlog.without(due));
         if (attempt.isEmpty() && !due.isEmpty() && parts.isEmpty()) { // an entry needs several messages
             isAsMade = false;
-            attempt = log.uploadOfState(from(heldOnChangedObjects(due)), partBytes, wholeBytes);
+            attempt = sending.uploadOfState(from(heldOnChangedObjects(due)), partBytes, wholeBytes);
         }
         included.addAll(attempt.isEmpty() ? Set.of() : due);
         parts.addAll(attempt);
@@ -133,7 +134,7 @@ final class UploadParts {
     }
 
     private List<byte[]> asMade(VersionVector from) {
-        return log.uploadAsMade(from, partBytes, wholeBytes, backlog::stored);
+        return sending.uploadAsMade(from, partBytes, wholeBytes, backlog::stored);
     }
 
     /* returns the version of the server as if it had all that is held back, except for some identities */
@@ -145,7 +146,8 @@ final class UploadParts {
     private Set<ReplicaId> heldOnChangedObjects(Set<ReplicaId> included) {
         for (int before = -1; before < included.size() && !backlog.leftOut().isEmpty(); ) {
             before = included.size();
-            Set<String> changed = UnsentQueue.of(backlog.loaded.replica()).changedSince(from(included));
+            Set<String> changed =
+                    ReplicaHost.of(backlog.loaded.replica()).unsent().changedSince(from(included));
             backlog.held.stream()
                     .filter(work -> !Collections.disjoint(work.objects(), changed))
                     .forEach(work -> included.add(work.identity()));

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.DeadlineMarks;
@@ -79,7 +79,7 @@ final class Visit {
                 throw new IllegalStateException("this process cannot read all changes of the space");
             }
             loaded.expire();
-            long left = ReplicaLog.of(loaded.replica()).millisUntilExpiry();
+            long left = ReplicaHost.of(loaded.replica()).housekeeping().millisUntilExpiry();
             long next = left == NEVER ? NEVER : marks.now() + left;
             spaces.await(loaded.confirmation());
             return next;

@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.host.ReplicaHost;
 
 /**
  * A space as it was at one revision, with the usual handles. It is a copy in memory of its own, which needs no closing. Changing it or
@@ -52,7 +52,7 @@ public final class PastSpace extends RoutedObjects {
      */
     public List<ObjectChange<?>> changesUntil(PastSpace other) {
         other.checkIsOf(space);
-        return ReplicaLog.of(replica).changesUntil(other.replica);
+        return ReplicaHost.of(replica).past().changesUntil(other.replica);
     }
 
     void checkIsOf(String expected) {

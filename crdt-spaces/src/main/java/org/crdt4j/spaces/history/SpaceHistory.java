@@ -10,7 +10,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.crdt.PrintableText;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.store.Store;
 
 /**
@@ -73,7 +74,8 @@ public final class SpaceHistory {
     public List<Revision> revisionsBefore(long number, int limit) {
         checkLimit(limit);
         List<Store.Entry> entries = ready().with(space, timeline -> timeline.before(number, limit));
-        ReplicaLog log = ReplicaLog.of(archive.host.replicaOf(space, new Store.Log(Store.Head.NONE, null, List.of())));
+        SharedLog log = ReplicaHost.of(archive.host.replicaOf(space, new Store.Log(Store.Head.NONE, null, List.of())))
+                .log();
         return entries.stream()
                 .map(entry -> new Revision(
                         entry.position(),
@@ -192,7 +194,7 @@ public final class SpaceHistory {
     public void restore(PastSpace version, Predicate<String> objects) {
         Objects.requireNonNull(objects, "objects");
         version.checkIsOf(space);
-        ready().host.change(space, replica -> ReplicaLog.of(replica).restore(version.replica, objects));
+        ready().host.change(space, replica -> ReplicaHost.of(replica).past().restore(version.replica, objects));
     }
 
     /** Drops the revisions before a time. Named versions stay, and so does the space as it was at that time. */
@@ -208,7 +210,7 @@ public final class SpaceHistory {
      * <p>This also works without {@code keepHistory()}, since the log has recent changes in any case.
      */
     public void erase() {
-        archive.host.change(space, replica -> ReplicaLog.of(replica).removeTraces());
+        archive.host.change(space, replica -> ReplicaHost.of(replica).past().removeTraces());
         archive.erase(space);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.codec.ClassConflict;
-import org.crdt4j.replica.ReplicaClasses;
+import org.crdt4j.replica.host.ReplicaClasses;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.protocol.Secrets;

@@ -5,7 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.rights.StrandedRights;
@@ -46,13 +46,13 @@ final class ServerSpace extends LoadedSpace {
 
     @Override
     protected void loaded() {
-        ReplicaLog.of(replica()).setRightsRule(new Unclaimed(false));
+        ReplicaHost.of(replica()).housekeeping().setRightsRule(new Unclaimed(false));
         strandedRights.check(this);
     }
 
     @Override
     protected List<byte[]> toStore(List<byte[]> run) {
-        return ReplicaLog.of(replica()).join(run);
+        return ReplicaHost.of(replica()).log().join(run);
     }
 
     @Override

@@ -11,7 +11,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
-import org.crdt4j.replica.ReplicaClasses;
+import org.crdt4j.replica.host.HostSettings;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.runtime.Settings;
@@ -44,7 +44,7 @@ public final class StoredClasses {
         this.settings = settings;
         this.store = store;
         this.leases = leases;
-        codec = ReplicaClasses.codecOf(settings.replica(Secrets.SPACE));
+        codec = HostSettings.codecOf(settings.replica(Secrets.SPACE));
         own = ClassLayouts.of(codec);
         known = new Known(own, 0);
     }

@@ -7,9 +7,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.InitialContent;
-import org.crdt4j.replica.InitialContent.Event;
 import org.crdt4j.replica.Transaction;
+import org.crdt4j.replica.host.InitialContent;
+import org.crdt4j.replica.host.InitialContent.Event;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
@@ -23,7 +24,8 @@ public record Initializer(Settings settings, LoadedSpaces spaces) {
         Caller.checkOutside("initialize");
         List<Event> events = spaces.use(
                 space,
-                loaded -> InitialContent.of(loaded.replica())
+                loaded -> ReplicaHost.of(loaded.replica())
+                        .initial()
                         .prepare(() -> settings.replica(space), content, settings.isClient()));
         if (events.isEmpty()) {
             return false;
@@ -54,7 +56,7 @@ public record Initializer(Settings settings, LoadedSpaces spaces) {
     }
 
     private static boolean add(LoadedSpace loaded, List<Event> events) {
-        InitialContent initial = InitialContent.of(loaded.replica());
+        InitialContent initial = ReplicaHost.of(loaded.replica()).initial();
         return loaded.addMessages(log -> {
             for (Event event : events) {
                 if (initial.add(event)) {

@@ -19,12 +19,12 @@ import java.util.function.ToLongFunction;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.CheckedUpload;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.CheckedUpload;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Cache;
@@ -187,7 +187,7 @@ public abstract class LoadedSpace extends Cached {
         }
         held = lease;
         int lineage = lease.lineage();
-        ReplicaLog.of(replica).setLineage(lineage + present.number());
+        ReplicaHost.of(replica).log().setLineage(lineage + present.number());
         unconfirmed.attach();
         boolean isWhole = filling.getAsBoolean();
         if (before != null) {
@@ -203,7 +203,7 @@ public abstract class LoadedSpace extends Cached {
                 own = null;
             }
         }
-        ReplicaLog.of(replica).loaded(read.changes == 0 ? Long.MAX_VALUE : read.lastMillis);
+        ReplicaHost.of(replica).log().loaded(read.changes == 0 ? Long.MAX_VALUE : read.lastMillis);
         expire();
         loaded();
     }
@@ -250,7 +250,7 @@ public abstract class LoadedSpace extends Cached {
     private boolean recover(LoadedSpace before, boolean takesAll, boolean isWhole) {
         record Rest(Unconfirmed.@Nullable Batch open, List<byte[]> missing) {}
         VersionVector stored = replica.version();
-        Optional<Rest> rest = ReplicaLog.of(before.replica).atomically(() -> {
+        Optional<Rest> rest = ReplicaHost.of(before.replica).atomically(() -> {
             Unconfirmed.Batch open = before.unconfirmed.batch();
             boolean isCovered = stored.covers(before.replica.version());
             boolean mayTakeOpen = takesAll && before.makerOf(stored::get, true) == OwnEvents.Maker.THIS_COPY;
@@ -262,7 +262,7 @@ public abstract class LoadedSpace extends Cached {
         if (rest.isEmpty()) {
             return false;
         }
-        merge(rest.get().missing, ReplicaLog.of(replica)::replayOne);
+        merge(rest.get().missing, ReplicaHost.of(replica).log()::replayOne);
         Unconfirmed.Batch open = rest.get().open;
         if (open != null) {
             before.unconfirmed.handOver(open, confirmation());
@@ -307,7 +307,7 @@ public abstract class LoadedSpace extends Cached {
     /** Records the age of traces and removes the old ones, if the application has chosen to forget. */
     public void forget() {
         if (hasAllChanges()) {
-            ReplicaLog.of(replica).forget(true);
+            ReplicaHost.of(replica).housekeeping().forget(true);
         }
     }
 
@@ -315,7 +315,7 @@ public abstract class LoadedSpace extends Cached {
     void dropEmptyObjects() {
         long heap = heapBytes();
         if (context.wiring.servesClients()) {
-            ReplicaLog.of(replica).keepEmptyObjects(KeptDeletions.limit(heap));
+            ReplicaHost.of(replica).housekeeping().keepEmptyObjects(KeptDeletions.limit(heap));
         }
         byte[] unused = replica.digest();
     }
@@ -358,7 +358,7 @@ public abstract class LoadedSpace extends Cached {
 
     /** Runs a query of the replica while nothing changes, and says which head the result belongs to. */
     public <R> AtHead<R> atHead(Function<Replica, R> query) {
-        return ReplicaLog.of(replica).atomically(() -> {
+        return ReplicaHost.of(replica).atomically(() -> {
             R result = query.apply(replica);
             boolean isStored = unconfirmed.isEmpty(); // first, since a commit moves the head before it confirms
             synchronized (this) {
@@ -447,7 +447,7 @@ public abstract class LoadedSpace extends Cached {
     /* The head stops before an entry that is refused, so that entry is read again. */
     private boolean apply(LogRead read) {
         boolean wasBehind = isBehind;
-        Optional<LogRead.Refused> refused = ReplicaLog.of(replica).atomically(() -> {
+        Optional<LogRead.Refused> refused = ReplicaHost.of(replica).atomically(() -> {
             LogRead.Refused first = applyToReplica(read);
             Head reached = first == null ? read.head : new Head(generation.number(), first.after(), 0);
             synchronized (this) {
@@ -641,7 +641,7 @@ public abstract class LoadedSpace extends Cached {
             growth = footprint.growth();
             hasDoubled = false;
         }
-        long bytes = ReplicaLog.of(replica).heap();
+        long bytes = ReplicaHost.of(replica).housekeeping().heap();
         synchronized (this) {
             footprint.measured(bytes, growth);
             hasDoubled = footprint.hasDoubled();

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.host.HostSettings;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.SpacesStats;
@@ -102,7 +102,7 @@ public final class LoadedSpaces {
 
     private static DeadlineMarks deadlinesOf(Settings settings) {
         ReplicaBuilder replicas = settings.replica(settings.name());
-        return new DeadlineMarks(ReplicaLog.clock(replicas), ReplicaLog.timesToLive(replicas));
+        return new DeadlineMarks(HostSettings.clock(replicas), HostSettings.timesToLive(replicas));
     }
 
     private void refreshSoon(String space) {

@@ -4,7 +4,7 @@ package org.crdt4j.spaces.loaded;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ final class NextDeadline {
 
     /** Must be called under the lock of the replica, before the writer can see a change. */
     void update() {
-        long left = ReplicaLog.of(replica).millisUntilExpiry();
+        long left = ReplicaHost.of(replica).housekeeping().millisUntilExpiry();
         if (left != Long.MAX_VALUE) {
             long now = marks.now();
             found = new Found(now + left, now, System.nanoTime());
@@ -86,7 +86,7 @@ final class NextDeadline {
         }
         hidesCommits = false;
         Found own = found;
-        long left = ReplicaLog.of(replica).millisUntilExpiry();
+        long left = ReplicaHost.of(replica).housekeeping().millisUntilExpiry();
         long now = marks.now();
         if (left != Long.MAX_VALUE && (own == null || now + left < own.dueMillis - SHORTEST_STEP_MILLIS)) {
             marks.add(store, space, generation, now + left);

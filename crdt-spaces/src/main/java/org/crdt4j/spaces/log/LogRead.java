@@ -8,8 +8,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.replica.UnsentQueue;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +99,7 @@ public final class LogRead {
 
     /** Returns the last event of an origin in the entries, or 0. The replica only lends its codec. */
     public long lastEventOf(ReplicaId origin, Replica replica) {
-        ReplicaLog log = ReplicaLog.of(replica);
+        SharedLog log = ReplicaHost.of(replica).log();
         long last = 0;
         for (Part part : parts) {
             try {
@@ -125,7 +125,7 @@ public final class LogRead {
     public List<byte[]> messages(Replica replica) {
         List<byte[]> all =
                 parts.stream().flatMap(part -> part.messages.stream()).toList();
-        return UnsentQueue.of(replica).replacing(replacements).apply(all);
+        return ReplicaHost.of(replica).unsent().replacing(replacements).apply(all);
     }
 
     /** Lets go of the messages, which must not be used afterwards. */
@@ -136,7 +136,7 @@ public final class LogRead {
     /** Applies all that a replica takes; returns null if that is everything. */
     public @Nullable Refused applyTo(Replica replica) {
         List<Part> left = new ArrayList<>(0);
-        UnaryOperator<List<byte[]>> replacing = UnsentQueue.of(replica).replacing(replacements);
+        UnaryOperator<List<byte[]>> replacing = ReplicaHost.of(replica).unsent().replacing(replacements);
         for (Part written : parts) {
             Part part = new Part(written.after, replacing.apply(written.messages));
             if (Replay.apply(replica, part.messages) != null) {

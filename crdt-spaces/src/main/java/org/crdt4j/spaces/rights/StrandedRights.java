@@ -13,7 +13,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.InsufficientRightsException;
 import org.crdt4j.platform.Hex;
 import org.crdt4j.platform.Logger.Level;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Secrets;
@@ -114,7 +114,10 @@ public final class StrandedRights {
     /** Takes the unclaimed rights of a space, unless another identity of the pool is the one that may. */
     void takeUnclaimed(LoadedSpace loaded) {
         if (loaded.lineage() != 0
-                && ReplicaLog.of(loaded.replica()).ownersOfRights().contains(Unclaimed.OWNER)
+                && ReplicaHost.of(loaded.replica())
+                        .housekeeping()
+                        .ownersOfRights()
+                        .contains(Unclaimed.OWNER)
                 && becomeHeir(loaded, Unclaimed.OWNER, recordIdentities(loaded.lease()))) {
             var unused = loaded.replica().reclaimRights(Unclaimed.OWNER);
         }
@@ -146,7 +149,7 @@ public final class StrandedRights {
         if (former.isEmpty()) {
             return List.of();
         }
-        Set<ReplicaId> owners = ReplicaLog.of(loaded.replica()).ownersOfRights();
+        Set<ReplicaId> owners = ReplicaHost.of(loaded.replica()).housekeeping().ownersOfRights();
         return former.stream()
                 .map(leased -> HeldLease.identity(
                         leased, loaded.name(), loaded.generation().number()))

@@ -10,8 +10,8 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.Storage;
+import org.crdt4j.replica.host.HostSettings;
 import org.crdt4j.spaces.LostChangesException;
 import org.jspecify.annotations.Nullable;
 
@@ -36,16 +36,16 @@ public record Settings(
 
     /** Returns the builder of a short-lived copy of a space. */
     public ReplicaBuilder replica(String space) {
-        return ReplicaLog.copy(replica(space, 0));
+        return HostSettings.copy(replica(space, 0));
     }
 
     /** Returns the builder of the replica of a loaded space. It has a random identity until it resumes that of a lease. */
     public ReplicaBuilder replica(String space, int recentEventBytes) {
-        ReplicaBuilder builder = ReplicaLog.withIdentities(
+        ReplicaBuilder builder = HostSettings.withIdentities(
                 Replica.builder(PrintableText.escape(space)).codec(codec), Settings::newIdentity);
         builder.recentEventBytes(recentEventBytes);
         configurations.forEach(each -> each.accept(builder));
-        return ReplicaLog.hosted(isClient ? ReplicaLog.ofClient(builder) : builder)
+        return HostSettings.hosted(isClient ? HostSettings.ofClient(builder) : builder)
                 .storage(Storage.none())
                 .id(newIdentity());
     }

@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.protocol.Block;
 import org.crdt4j.spaces.protocol.BlockWriter;
@@ -50,7 +50,7 @@ final class Content {
     }
 
     /** Makes a content, and takes each message out of the queue when it is used, so that the two do not take the memory twice. */
-    static Content of(Key key, Deque<byte[]> messages, ReplicaLog log) {
+    static Content of(Key key, Deque<byte[]> messages, SharedLog log) {
         if (!key.isInBlocks) {
             return new Content(key, List.copyOf(messages), List.of());
         }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.Serving;
+import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Block;
 import org.crdt4j.spaces.protocol.Capability;
@@ -86,7 +88,8 @@ final class Delivery {
         if (hub.largeDownloads.wasLastWanted(wanted) && !mayEncodeLarge(loaded, wanted, MEDIUM_BYTES)) {
             return Optional.empty();
         }
-        Optional<ReplicaLog.Download> download = ReplicaLog.of(loaded.replica())
+        Optional<Serving.Download> download = ReplicaHost.of(loaded.replica())
+                .serving()
                 .download(has, bytes -> bytes <= MEDIUM_BYTES || mayEncodeLarge(loaded, wanted, bytes));
         if (download.isEmpty()) {
             return Optional.empty();
@@ -130,7 +133,7 @@ final class Delivery {
     }
 
     /** Returns the changes that were found. It needs no lock. */
-    Changes changes(ReplicaLog log) {
+    Changes changes(SharedLog log) {
         Changes changes;
         if (turns == null || turn == null) {
             changes = Changes.of(List.copyOf(messages));

@@ -16,9 +16,9 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.CheckedUpload;
-import org.crdt4j.replica.InitialContent;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.CheckedUpload;
+import org.crdt4j.replica.host.InitialContent;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.protocol.Capability;
@@ -194,8 +194,9 @@ final class Exchange {
         try {
             VersionVector reach = watch.lost.isEmpty()
                     ? VersionVector.empty()
-                    : ReplicaLog.of(loaded.replica()).lastEventsIn(List.of(bytes));
-            CheckedUpload upload = ReplicaLog.of(loaded.replica()).check(bytes, writers(version, vouched, reach));
+                    : ReplicaHost.of(loaded.replica()).serving().lastEventsIn(List.of(bytes));
+            CheckedUpload upload =
+                    ReplicaHost.of(loaded.replica()).serving().check(bytes, writers(version, vouched, reach));
             checkRoom(loaded, upload, bytes.length);
             Function<Upload, Verdict> rule = session.user().rule();
             Consumer<Predicate<CheckedUpload>> claim = isAllowedAlone -> initial.claim(upload, isAllowedAlone);
@@ -211,7 +212,8 @@ final class Exchange {
             SyncReason why = new SyncReason(kindOf(failure), String.valueOf(failure.getMessage()));
             refuse(why);
             if (why.kind() == Kind.CONFLICTING_CLASSES && session.supports(Capability.UNREADABLE)) {
-                CausalContext events = ReplicaLog.of(loaded.replica()).unreadableIn(bytes);
+                CausalContext events =
+                        ReplicaHost.of(loaded.replica()).serving().unreadableIn(bytes);
                 session.send(new Frame.Refused(space, List.of(new Frame.RefusedEvents(events, why.message()))));
             }
         }
@@ -303,7 +305,7 @@ final class Exchange {
             SignedVersion signed = hub.signer.sign(space, loaded.generation(), before.join(version));
             watch.generation = loaded.generation();
             remember(signed, version, head);
-            Changes changes = delivery.changes(ReplicaLog.of(loaded.replica()));
+            Changes changes = delivery.changes(ReplicaHost.of(loaded.replica()).log());
             CompletableFuture<Void> stored = loaded.confirmation();
             /* The tag is sent only if the reply matches that commit. A client that has more would not notice a restore to it. */
             Frame.State state = new Frame.State(

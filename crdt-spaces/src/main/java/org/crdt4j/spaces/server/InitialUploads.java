@@ -12,9 +12,10 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.replica.CheckedUpload;
-import org.crdt4j.replica.InitialContent;
-import org.crdt4j.replica.InitialContent.Event;
+import org.crdt4j.replica.host.CheckedUpload;
+import org.crdt4j.replica.host.InitialContent;
+import org.crdt4j.replica.host.InitialContent.Event;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.initial.Claims;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Frame;
@@ -66,7 +67,7 @@ final class InitialUploads {
         if (offered.isEmpty()) {
             return;
         }
-        InitialContent initial = InitialContent.of(loaded.replica());
+        InitialContent initial = ReplicaHost.of(loaded.replica()).initial();
         Claims claims = new Claims(hub.spaces.store(), loaded.name());
         List<Event> rivals = new ArrayList<>(0);
         for (Event content : initial.contentIn(upload)) {

@@ -13,10 +13,10 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CrdtType;
-import org.crdt4j.replica.CheckedUpload;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReplicaObjects;
-import org.crdt4j.replica.UploadReview;
+import org.crdt4j.replica.host.CheckedUpload;
+import org.crdt4j.replica.host.UploadReview;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
@@ -64,9 +64,7 @@ final class RuleCheck {
      * @throws Exchange.Decline if the rule has failed
      */
     List<Frame.RefusedEvents> accept(
-            CheckedUpload upload,
-            VersionVector confirmed,
-            Consumer<Predicate<CheckedUpload>> whenAccepted) {
+            CheckedUpload upload, VersionVector confirmed, Consumer<Predicate<CheckedUpload>> whenAccepted) {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long uploadsBefore = loaded.checkedUploads.get();
             boolean mayIgnoreServer = attempt >= ATTEMPTS_AGAINST_SERVER;
@@ -75,9 +73,7 @@ final class RuleCheck {
             Map<CausalContext, String> refused = review.ask(this::ask);
             if (refused.isEmpty()) {
                 whenAccepted.accept(part -> upload.hasOnly(part)
-                        || part.review(confirmed, reissues)
-                                .ask(this::ask)
-                                .isEmpty());
+                        || part.review(confirmed, reissues).ask(this::ask).isEmpty());
                 if (review.apply(this::store, standsAnyway)) {
                     return List.of();
                 }

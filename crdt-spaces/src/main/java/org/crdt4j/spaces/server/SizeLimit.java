@@ -2,7 +2,7 @@
 package org.crdt4j.spaces.server;
 
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.CheckedUpload;
+import org.crdt4j.replica.host.CheckedUpload;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 
 /** Keeps clients from adding to a full space, and lets them make room in it. */
@@ -24,8 +24,7 @@ final class SizeLimit {
      * @param allowance pays for the measurements
      * @throws LimitExceededException if the space is full and the upload would add to it
      */
-    static void check(
-            LoadedSpace loaded, long limit, CheckedUpload upload, int bytes, Allowance allowance) {
+    static void check(LoadedSpace loaded, long limit, CheckedUpload upload, int bytes, Allowance allowance) {
         if (!loaded.isLargerThan(limit)) {
             return;
         }

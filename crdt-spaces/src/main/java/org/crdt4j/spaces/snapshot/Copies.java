@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Settings;
@@ -41,7 +41,7 @@ public final class Copies {
         try (Replica copy = settings.replica(space).retention(Duration.ZERO).open()) {
             /* A device has to tell its server of removals, also after the database was restored. */
             if (settings.keepsEmptyObjects()) {
-                ReplicaLog.of(copy).keepEmptyObjects(Integer.MAX_VALUE);
+                ReplicaHost.of(copy).housekeeping().keepEmptyObjects(Integer.MAX_VALUE);
             }
             fill(copy, space, whole);
             compaction.accept(copy);

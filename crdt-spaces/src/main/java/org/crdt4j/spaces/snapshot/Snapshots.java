@@ -7,8 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.host.Housekeeping;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Takeovers;
@@ -119,12 +120,12 @@ public final class Snapshots {
     }
 
     private void compact(String space, Replica copy) {
-        ReplicaLog log = ReplicaLog.of(copy);
-        log.forget(false);
+        Housekeeping housekeeping = ReplicaHost.of(copy).housekeeping();
+        housekeeping.forget(false);
         if (ClientsMark.isSet(store, space)) {
-            log.keepEmptyObjects(KeptDeletions.limit(log.heap()));
+            housekeeping.keepEmptyObjects(KeptDeletions.limit(housekeeping.heap()));
         }
-        if (!hasWarnedOfTraces.get() && log.warnOfTraces()) {
+        if (!hasWarnedOfTraces.get() && housekeeping.warnOfTraces()) {
             hasWarnedOfTraces.set(true);
         }
     }

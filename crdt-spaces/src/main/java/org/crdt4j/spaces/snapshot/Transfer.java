@@ -9,8 +9,9 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaClasses;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaClasses;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.LogRead;
@@ -28,7 +29,7 @@ public final class Transfer {
     }
 
     public static void merge(Settings settings, LoadedSpaces spaces, ClassLayouts classes, String space, Path file) {
-        ReplicaClasses.checkImport(file, classes, () -> settings.replica(space)); // also those of other servers
+        ReplicaClasses.checkImport(file, classes, settings.replica(space)); // also those of other servers
         List<byte[]> state = new ArrayList<>();
         VersionVector version;
         try (Replica copy = settings.replica(space).open()) {
@@ -42,7 +43,7 @@ public final class Transfer {
         spaces.await(spaces.use(space, loaded -> {
             checkNotAhead(loaded, version, file);
             VersionVector before = loaded.replica().version();
-            ReplicaLog log = ReplicaLog.of(loaded.replica());
+            SharedLog log = ReplicaHost.of(loaded.replica()).log();
             loaded.merge(state, log::importOne);
             log.imported(before);
             return loaded.confirmation();

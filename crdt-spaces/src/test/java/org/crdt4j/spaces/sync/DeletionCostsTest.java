@@ -18,7 +18,7 @@ import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesBuilder;
@@ -76,7 +76,7 @@ final class DeletionCostsTest {
         try (Replica any = Replica.builder("any").open()) {
             List<byte[]> snapshot =
                     Entries.unpack(database.read(SPACE, 0).snapshot().data());
-            int objects = ReplicaLog.of(any).objectsIn(snapshot).size();
+            int objects = ReplicaHost.of(any).log().objectsIn(snapshot).size();
             assertTrue(objects < 100, objects + " objects");
         }
         assertEquals(

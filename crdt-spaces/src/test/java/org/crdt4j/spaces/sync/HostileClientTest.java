@@ -29,7 +29,7 @@ import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.protocol.DeviceKey;
 import org.crdt4j.spaces.protocol.Frame;
@@ -128,7 +128,8 @@ final class HostileClientTest {
     private static byte[] upload(ReplicaId identity, String... items) {
         try (Replica replica = writer(identity)) {
             Arrays.stream(items).forEach(replica.<String>set("items")::add);
-            return ReplicaLog.of(replica)
+            return ReplicaHost.of(replica)
+                    .sending()
                     .upload(VersionVector.empty(), MESSAGE_BYTES)
                     .get(0);
         }

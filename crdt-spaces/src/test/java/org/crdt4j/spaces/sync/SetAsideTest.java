@@ -27,8 +27,8 @@ import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
@@ -154,7 +154,7 @@ final class SetAsideTest {
             bob.store()
                     .read("job", 0)
                     .entries()
-                    .forEach(entry -> ReplicaLog.of(copy).replay(Entries.unpack(entry.data())));
+                    .forEach(entry -> ReplicaHost.of(copy).log().replay(Entries.unpack(entry.data())));
             copy.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
         }
         bob.spaces().close();

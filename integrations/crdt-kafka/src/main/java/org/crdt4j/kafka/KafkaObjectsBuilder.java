@@ -15,8 +15,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.ReplicaClasses;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.HostSettings;
 
 /** Builds {@link KafkaObjects}; see {@link KafkaObjects#builder}. */
 public final class KafkaObjectsBuilder {
@@ -237,13 +236,13 @@ public final class KafkaObjectsBuilder {
     }
 
     Codec codec() {
-        return ReplicaClasses.codecOf(replica(name));
+        return HostSettings.codecOf(replica(name));
     }
 
     ReplicaBuilder replica(String shard) {
         ReplicaBuilder builder = Replica.builder(shard);
         configurations.forEach(each -> each.accept(builder));
-        return ReplicaLog.hosted(builder);
+        return HostSettings.hosted(builder);
     }
 
     /**

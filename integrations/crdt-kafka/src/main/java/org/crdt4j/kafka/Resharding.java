@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Refusal;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 
 /** Copies all objects to new topics with another number of shards, one shard of the source at a time. */
 final class Resharding {
@@ -93,7 +93,8 @@ final class Resharding {
     }
 
     private void split(Shard shard, int partition, Set<String> names) {
-        Iterator<byte[]> messages = ReplicaLog.of(shard.replica)
+        Iterator<byte[]> messages = ReplicaHost.of(shard.replica)
+                .log()
                 .messagesOf(name -> names.contains(name) || target.layout.partitionOf(name) == partition);
         int epochId = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
         TopicLayout layout = target.layout;
@@ -122,7 +123,8 @@ final class Resharding {
 
     /* A restore passes over what looks empty, such as a two-phase set that only remembers removals. */
     private void checkValuesSuffice(Shard shard) {
-        Set<String> names = new TreeSet<>(ReplicaLog.of(shard.replica).withoutWayBack(shard.replica.names()::contains));
+        Set<String> names =
+                new TreeSet<>(ReplicaHost.of(shard.replica).past().withoutWayBack(shard.replica.names()::contains));
         shard.replica.typeConflicts().forEach(conflict -> names.add(conflict.object()));
         if (!names.isEmpty()) {
             throw notByValue(shard, ", such as '" + names.iterator().next() + "'");
@@ -139,7 +141,7 @@ final class Resharding {
             throws InterruptedException, ExecutionException, TimeoutException {
         Shard copy = target.shards.acquire(partition);
         try {
-            ReplicaLog.of(copy.replica).restore(shard.replica, names::contains);
+            ReplicaHost.of(copy.replica).past().restore(shard.replica, names::contains);
             copy.outbox().confirmation().get(target.layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (UnsupportedOperationException noValue) {
             UnsupportedOperationException refusal = notByValue(shard, "");

@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Cached;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ final class Shard extends Cached implements Inbox.Own {
      */
     void forget(boolean mayWrite) {
         if (inbox.isComplete()) {
-            ReplicaLog.of(replica).forget(mayWrite);
+            ReplicaHost.of(replica).housekeeping().forget(mayWrite);
         }
     }
 

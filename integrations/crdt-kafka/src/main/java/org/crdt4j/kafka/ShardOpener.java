@@ -15,7 +15,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Cache;
 
 /** Opens shards: loads the stored data and begins an epoch under the identity of this instance. Thread-safe. */
@@ -121,7 +121,7 @@ final class ShardOpener {
             valid = beginEpoch(shard.partition, replica.id());
         }
         inbox.setEpoch(valid);
-        ReplicaLog.of(replica).loaded(Long.MAX_VALUE);
+        ReplicaHost.of(replica).log().loaded(Long.MAX_VALUE);
         Outbox outbox =
                 new Outbox(shard.partition, layout.changes(), producer, replica, valid.id(), wakeWriter, receipts);
         shard.begin(outbox);

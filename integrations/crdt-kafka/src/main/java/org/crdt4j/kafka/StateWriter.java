@@ -21,7 +21,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.replica.host.ReplicaHost;
 
 /**
  * Writes the states of a shard and then a marker: an increment since the last marker, or a full state once the increments have
@@ -107,7 +107,7 @@ final class StateWriter {
         }
         Replica replica = shard.replica;
         shard.forget(!shard.inbox.hasEarlierReleaseSince(last.next())); // 0.2.0 does not cope with forgotten traces
-        if (!hasWarnedOfTraces.get() && ReplicaLog.of(replica).warnOfTraces()) {
+        if (!hasWarnedOfTraces.get() && ReplicaHost.of(replica).housekeeping().warnOfTraces()) {
             hasWarnedOfTraces.set(true);
         }
         VersionVector version = replica.version();

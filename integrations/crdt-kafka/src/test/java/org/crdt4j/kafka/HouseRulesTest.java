@@ -9,6 +9,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import org.crdt4j.house.CommonRules;
+import org.crdt4j.house.CoreAccess;
 import org.crdt4j.house.Impurity;
 
 /** The rules of this module. Those that the modules share are shown to catch something in {@code crdt-core}. */
@@ -38,6 +39,9 @@ final class HouseRulesTest {
     @ArchTest
     static final ArchRule noKryo =
             noClasses().should().dependOnClassesThat().resideInAPackage("com.esotericsoftware..");
+
+    @ArchTest
+    static final ArchRule oneWayIntoTheCore = CoreAccess.onlyThroughTheHostOr("codec.ClassConflict", "codec.ClassLayout", "codec.ClassLayouts", "codec.Codec.reportingClasses", "replica.RoutedObjects");
 
     @ArchTest
     static final ArchTests common = ArchTests.in(CommonRules.class);

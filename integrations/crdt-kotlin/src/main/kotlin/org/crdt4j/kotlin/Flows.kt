@@ -16,7 +16,7 @@ import kotlinx.coroutines.flow.flowOn
 import kotlinx.coroutines.launch
 import org.crdt4j.crdt.ValueChange
 import org.crdt4j.replica.Handle
-import org.crdt4j.replica.LiveView
+import org.crdt4j.internal.LiveView
 import org.crdt4j.replica.Replica
 import org.crdt4j.replica.ReplicatedDocument
 import org.crdt4j.replica.Subscription

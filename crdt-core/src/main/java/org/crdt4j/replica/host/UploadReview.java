@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica;
+package org.crdt4j.replica.host;
 
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,10 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.ObjectChange;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.parts.ObjectSource;
 import org.crdt4j.replica.upload.Review;
 import org.crdt4j.replica.upload.Trial;
 
@@ -28,12 +31,12 @@ public final class UploadReview {
     /** The most entries in the result of {@link #ask}. */
     public static final int MAX_REFUSALS = Review.MAX_REFUSALS;
 
-    private final Replica replica;
+    private final ReplicaHost host;
     private final CheckedUpload upload;
     private final Review review;
 
-    UploadReview(Replica replica, CheckedUpload upload, Review review) {
-        this.replica = replica;
+    UploadReview(ReplicaHost host, CheckedUpload upload, Review review) {
+        this.host = host;
         this.upload = upload;
         this.review = review;
     }
@@ -69,7 +72,7 @@ public final class UploadReview {
      */
     public boolean apply(Consumer<CheckedUpload> receiver, BooleanSupplier evenIfOutdated) {
         List<Message.AnyPush> accepted = review.accepted();
-        return ReplicaLog.of(replica).atomically(() -> {
+        return host.atomically(() -> {
             boolean isCurrent = review.isCurrent();
             if (!isCurrent && !evenIfOutdated.getAsBoolean()) {
                 return false;
@@ -115,7 +118,7 @@ public final class UploadReview {
         /** Returns the read-only objects after the change, or before it. */
         public ReplicaObjects objects(boolean isAfter) {
             return new ReadOnlyObjects(
-                    new ReadOnlyObjects.Source() {
+                    new ObjectSource() {
                         @Override
                         public <T extends Crdt<D, C>, D extends Delta<D>, C> T object(
                                 String name, CrdtType<T, D, C> type) {

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica;
+package org.crdt4j.internal;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /** Tells listeners once that a replica or some spaces are closing, so that no further change will be reported. Thread-safe. */
-@InternalApi
 public final class CloseListeners {
 
     /* The monitor guards this, which is null after the closing. Most replicas never have such a listener. */
@@ -23,8 +21,9 @@ public final class CloseListeners {
      * Adds a listener, or calls it at once if the closing has begun.
      *
      * @param listener neither blocks nor throws, and is not added twice
+     * @return removes the listener
      */
-    public Subscription add(Runnable listener) {
+    public Runnable add(Runnable listener) {
         if (!remember(listener)) {
             listener.run();
         }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica;
+package org.crdt4j.replica.host;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,6 +18,9 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.platform.Clocks;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.Transaction;
 import org.crdt4j.replica.initial.InitialEvents;
 import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.initial.InitialIds.Kind;
@@ -31,7 +34,7 @@ import org.crdt4j.replica.upload.PushJoin;
 import org.crdt4j.replica.upload.Uploads;
 import org.jspecify.annotations.Nullable;
 
-/** What crdt-spaces needs to give each object of a replica its initial content once. The replica must have no storage. Thread-safe. */
+/** Gives each object of a replica its initial content once. Thread-safe. */
 @InternalApi
 public final class InitialContent {
 
@@ -40,21 +43,16 @@ public final class InitialContent {
     @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
     public record Event(ReplicaId identity, byte[] message) {}
 
+    private final ReplicaHost host;
     private final Replica replica;
     private final ReplicaState state;
-    private final ReplicaLog log;
     private final InitialEvents events;
 
-    private InitialContent(Replica replica) {
-        this.replica = replica;
-        state = replica.state();
-        log = replica.log();
+    InitialContent(ReplicaHost host) {
+        this.host = host;
+        replica = host.replica;
+        state = host.parts.state();
         events = new InitialEvents(state.codec());
-    }
-
-    /** Returns the initial content of a replica. It has no state, and need not be kept. */
-    public static InitialContent of(Replica replica) {
-        return new InitialContent(replica);
     }
 
     /** Returns whether an identity is one of those that initial content uses. No replica runs under one, and any writer may pass them on. */
@@ -122,12 +120,13 @@ public final class InitialContent {
         Map<String, Message.Push> pushes = new TreeMap<>();
         try (Replica draft = settings.id(InitialIds.SHARED).time(Clocks.EPOCH).open()) {
             draft.update(content);
-            for (ObjectEntry<?, ?, ?> entry : draft.log()
-                    .atomically(() -> draft.state().objects().startingWith("").toList())) {
+            for (ObjectEntry<?, ?, ?> entry : ReplicaHost.of(draft)
+                    .atomically(() ->
+                            draft.parts().state().objects().startingWith("").toList())) {
                 if (ObjectNames.isInternal(entry.name())) {
                     continue;
                 }
-                replica.objects.know(entry.type());
+                host.parts.know(entry.type());
                 Message.Push skipped = events.skipped(entry);
                 if (done.contains(objectOf(skipped.origin()))) {
                     continue;
@@ -143,29 +142,30 @@ public final class InitialContent {
     }
 
     private boolean exists(String object) {
-        return log.atomically(() -> state.objects().find(object).isPresent());
+        return host.atomically(() -> state.objects().find(object).isPresent());
     }
 
     private @Nullable ObjectEntry<?, ?, ?> find(Message.Row row) {
-        return log.atomically(() -> state.objects().find(row.name(), row.type()).orElse(null));
+        return host.atomically(
+                () -> state.objects().find(row.name(), row.type()).orElse(null));
     }
 
     /** Applies an event unless its object has been initialised or written meanwhile, and returns whether it did. */
     public boolean add(Event event) {
-        return log.atomically(() -> {
+        return host.atomically(() -> {
             boolean isWritten = isContent(event.identity)
-                    && log.objectsIn(List.of(event.message)).stream().anyMatch(this::exists);
+                    && host.log().objectsIn(List.of(event.message)).stream().anyMatch(this::exists);
             return !isWritten && complete(event);
         });
     }
 
     /** Applies an event that another process may have stored, unless its object has been initialised. Returns whether it did. */
     public boolean complete(Event event) {
-        return log.atomically(() -> {
+        return host.atomically(() -> {
             if (objectsOf(state.version()).contains(objectOf(event.identity))) {
                 return false;
             }
-            log.replay(List.of(event.message));
+            host.log().replay(List.of(event.message));
             return true;
         });
     }
@@ -193,7 +193,8 @@ public final class InitialContent {
 
     private List<Event> contentIn(List<Message.AnyPush> all) {
         Map<ReplicaId, List<Message.AnyPush>> pushes = new TreeMap<>();
-        all.forEach(push -> pushes.computeIfAbsent(push.origin(), origin -> new ArrayList<>()).add(push));
+        all.forEach(push -> pushes.computeIfAbsent(push.origin(), origin -> new ArrayList<>())
+                .add(push));
         List<Event> content = new ArrayList<>();
         pushes.forEach((origin, own) -> {
             if (isContent(origin) && !pushes.containsKey(InitialIds.withdrawalOf(origin))) {
@@ -221,7 +222,7 @@ public final class InitialContent {
      */
     public List<byte[]> tooLate(
             List<byte[]> answer, VersionVector server, List<byte[]> doubtful, Predicate<ReplicaId> isOwn) {
-        Set<String> arriving = doubtful.isEmpty() ? Set.of() : log.objectsIn(answer);
+        Set<String> arriving = doubtful.isEmpty() ? Set.of() : host.log().objectsIn(answer);
         Set<Long> initialised = doubtful.isEmpty() ? Set.of() : objectsOf(server);
         List<byte[]> late = new ArrayList<>();
         for (byte[] message : doubtful) {
@@ -247,7 +248,8 @@ public final class InitialContent {
     /** Returns the event that removes some initial content again. It is the same at every replica. */
     public byte[] withdrawalOf(byte[] message) {
         Message.Push content = decode(message);
-        return encode(events.withdrawal(replica.knownTypes().find(content.row().type()), content));
+        return encode(
+                events.withdrawal(host.parts.knownTypes().find(content.row().type()), content));
     }
 
     /** Returns the events of the initial content that was withdrawn here and that a server has never had, with those withdrawals. */
@@ -271,11 +273,11 @@ public final class InitialContent {
     public Function<ReplicaId, Optional<byte[]>> takeEditsOf(byte[] message) {
         Message.Push content = decode(message);
         ObjectEntry<?, ?, ?> object = Objects.requireNonNull(find(content.row()));
-        Optional<StateEntry> edits = StateEntry.of(object, content, state, replica.knownTypes());
+        Optional<StateEntry> edits = StateEntry.of(object, content, state, host.parts.knownTypes());
         if (edits.isPresent()) {
             replica.object(object.name(), object.type()).delete();
         }
-        return identity -> edits.flatMap(entry -> entry.issue(state, replica.knownTypes(), identity))
+        return identity -> edits.flatMap(entry -> entry.issue(state, host.parts.knownTypes(), identity))
                 .map(push -> Uploads.message(List.of(push), state.codec()));
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica;
+package org.crdt4j.replica.host;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +13,8 @@ import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.queue.Entry;
@@ -48,19 +50,16 @@ public final class UnsentQueue {
     @InternalApi
     public record Parts(List<byte[]> confirmed, List<byte[]> unsent) {}
 
+    private final ReplicaHost host;
     private final Replica replica;
     private final ReplicaState state;
     private final QueueLog messages;
 
-    private UnsentQueue(Replica replica) {
-        this.replica = replica;
-        state = replica.state();
-        messages = new QueueLog(state.codec(), replica.knownTypes());
-    }
-
-    /** Returns the queue of a replica. It has no state, and need not be kept. */
-    public static UnsentQueue of(Replica replica) {
-        return new UnsentQueue(replica);
+    UnsentQueue(ReplicaHost host) {
+        this.host = host;
+        replica = host.replica;
+        state = host.parts.state();
+        messages = new QueueLog(state.codec(), host.parts.knownTypes());
     }
 
     /**
@@ -68,17 +67,17 @@ public final class UnsentQueue {
      *
      * @param maxBytes the size of the largest value that the server takes
      * @param watched selects the objects for which it has to be known what the entries build on
-     * @param stored as for {@link ReplicaLog#upload}
+     * @param stored as for {@link Sending#upload}
      */
     public List<Entry> entries(
             VersionVector seen, int maxBytes, Predicate<String> watched, Supplier<List<byte[]>> stored) {
-        return replica.log().atomically(() -> {
+        return host.atomically(() -> {
             List<ReplicaId> all = state.version().origins().stream()
                     .filter(origin -> !InitialIds.isInitial(origin))
                     .toList();
             List<Message.AnyPush> pushes = seen.covers(state.version())
                     ? List.of()
-                    : replica.uploads().knownPushes(state.received().complete(seen), stored);
+                    : host.parts.uploads().knownPushes(state.received().complete(seen), stored);
             return pushes.stream()
                     .map(push -> messages.entryOf(push, maxBytes, watched, all))
                     .toList();
@@ -87,7 +86,7 @@ public final class UnsentQueue {
 
     /** Returns the names of the objects that have changes beyond a version. */
     public Set<String> changedSince(VersionVector seen) {
-        return replica.log().atomically(() -> {
+        return host.atomically(() -> {
             Set<String> names = new HashSet<>();
             state.objects().changedSince(seen).forEach(entry -> names.add(entry.name()));
             return names;
@@ -114,20 +113,19 @@ public final class UnsentQueue {
      */
     public <R> Optional<Reissued<R>> reissue(
             Log log, VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
-        return replica.log()
-                .atomically(() -> divide(log, confirmed).flatMap(parts -> {
-                    Set<String> objects = new HashSet<>();
-                    parts.unsent()
-                            .forEach(push -> push.parts()
-                                    .forEach(part -> objects.add(part.row().name())));
-                    try (Replica atServer = read(objects, parts.confirmed(), log.settings)) {
-                        checkIsWhole(atServer.version(), parts.unsent());
-                        return atServer.log()
-                                .atomically(
-                                        () -> new Reissuer<>(messages, atServer.state(), state, verdicts, identities)
-                                                .issue(parts.unsent()));
-                    }
-                }));
+        return host.atomically(() -> divide(log, confirmed).flatMap(parts -> {
+            Set<String> objects = new HashSet<>();
+            parts.unsent()
+                    .forEach(push ->
+                            push.parts().forEach(part -> objects.add(part.row().name())));
+            try (Replica atServer = read(objects, parts.confirmed(), log.settings)) {
+                checkIsWhole(atServer.version(), parts.unsent());
+                return ReplicaHost.of(atServer)
+                        .atomically(
+                                () -> new Reissuer<>(messages, atServer.parts().state(), state, verdicts, identities)
+                                        .issue(parts.unsent()));
+            }
+        }));
     }
 
     private void checkIsWhole(VersionVector read, List<Message.AnyPush> unsent) {
@@ -145,8 +143,8 @@ public final class UnsentQueue {
         Replica copy = settings.open();
         objects.forEach(name -> state.objects().named(name).stream()
                 .filter(ObjectEntry::isReadable)
-                .forEach(entry -> copy.objects.know(entry.type())));
-        messages.only(objects, log).forEach(copy.log()::replayOne);
+                .forEach(entry -> copy.parts().know(entry.type())));
+        messages.only(objects, log).forEach(ReplicaHost.of(copy).log()::replayOne);
         return copy;
     }
 
@@ -157,13 +155,13 @@ public final class UnsentQueue {
      * @param selected the replacements that the replica does not reflect yet; the log has them
      */
     public void follow(Log log, List<byte[]> selected) {
-        replica.log().atomically(() -> {
+        host.atomically(() -> {
             Set<String> objects = messages.objectsOf(log.messages, log.replacements, selected);
             try (Replica copy = read(objects, messages.read(log.messages, log.replacements), log.settings)) {
                 if (!copy.version().covers(replica.version())) {
                     throw new IllegalStateException("the log of '" + replica.name() + "' lacks some of its changes");
                 }
-                replica.objects.rewind(state, objects, copy.state().objects());
+                host.parts.rewind(objects, copy.parts().state().objects());
             }
             return true;
         });

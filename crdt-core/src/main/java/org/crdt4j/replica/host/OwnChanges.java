@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica;
+package org.crdt4j.replica.host;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +11,9 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.upload.DotlessChanges;
 import org.crdt4j.replica.upload.Surroundings;
 import org.jspecify.annotations.Nullable;
@@ -45,17 +48,19 @@ public record OwnChanges(
     @InternalApi
     public record Sources(List<byte[]> log, List<byte[]> notes, ReplicaBuilder settings) {}
 
-    /** Takes all changes beyond a version. Like an {@linkplain ReplicaLog#upload upload}, this may make events. */
+    /** Takes all changes beyond a version. Like an {@linkplain Sending#upload upload}, this may make events. */
     public static OwnChanges since(Replica replica, VersionVector from, Sources sources) {
-        return ReplicaLog.of(replica)
+        return ReplicaHost.of(replica)
                 .atomically(() -> of(replica, from, messagesSince(replica, from, sources), sources));
     }
 
     /* If the changes cannot be separated, it is better to keep too much than to lose one. */
     private static List<byte[]> messagesSince(Replica replica, VersionVector from, Sources sources) {
         try {
-            VersionVector seen = replica.state().received().complete(from);
-            return replica.uploads().toKeep(seen, PART_BYTES, sources.log, () -> dotless(replica, seen, sources));
+            VersionVector seen = replica.parts().state().received().complete(from);
+            return replica.parts()
+                    .uploads()
+                    .toKeep(seen, PART_BYTES, sources.log, () -> dotless(replica, seen, sources));
         } catch (CrdtException unreadable) {
             LOGGER.log(
                     Level.WARNING,
@@ -69,12 +74,13 @@ public record OwnChanges(
     private static DotlessChanges dotless(Replica replica, VersionVector from, Sources sources) {
         List<byte[]> messages = new ArrayList<>(sources.notes);
         messages.addAll(sources.log);
-        return new DotlessChanges(replica.state().codec(), replica.knownTypes(), from, messages);
+        return new DotlessChanges(
+                replica.parts().state().codec(), replica.parts().knownTypes(), from, messages);
     }
 
     /** Takes entries of the queue that were issued again under an identity of their own, before the replica has followed that step. */
     public static OwnChanges ofReissued(Replica replica, VersionVector from, List<byte[]> messages) {
-        return ReplicaLog.of(replica).atomically(() -> of(replica, from, messages, null));
+        return ReplicaHost.of(replica).atomically(() -> of(replica, from, messages, null));
     }
 
     /* The sources are null for a new identity, which has no earlier totals. */
@@ -83,7 +89,7 @@ public record OwnChanges(
         List<byte[]> found = new ArrayList<>();
         try {
             Surroundings surroundings = surroundings(replica, messages);
-            found.addAll(surroundings.outlines(replica.state()));
+            found.addAll(surroundings.outlines(replica.parts().state()));
             if (sources != null && surroundings.hasCounters()) {
                 found.addAll(earlierCounts(surroundings, sources, from::covers));
             }
@@ -94,7 +100,8 @@ public record OwnChanges(
                     replica.name(),
                     beyondALimit.getMessage());
         }
-        return new OwnChanges(from, replica.version(), ReplicaLog.of(replica).objectsIn(messages), messages, found);
+        return new OwnChanges(
+                from, replica.version(), ReplicaHost.of(replica).log().objectsIn(messages), messages, found);
     }
 
     /**
@@ -105,7 +112,8 @@ public record OwnChanges(
         try (Replica reader = sources.settings.open()) {
             Surroundings surroundings = surroundings(
                     reader,
-                    Surroundings.pushesBeyond(from, sources.log, reader.state().codec()));
+                    Surroundings.pushesBeyond(
+                            from, sources.log, reader.parts().state().codec()));
             List<byte[]> notes = new ArrayList<>(dotless(reader, from, sources).toMessages());
             notes.addAll(earlierCounts(surroundings, sources, from::covers));
             return notes;
@@ -117,7 +125,7 @@ public record OwnChanges(
         if (surroundings.hasCounters()) {
             try (Replica earlier = sources.settings.open()) {
                 surroundings.logBefore(sources.log).forEach(message -> replay(earlier, message));
-                counts.addAll(surroundings.earlierCounts(earlier.state(), isEarlier));
+                counts.addAll(surroundings.earlierCounts(earlier.parts().state(), isEarlier));
             }
         }
         return surroundings.countsIn(counts);
@@ -125,7 +133,7 @@ public record OwnChanges(
 
     private static void replay(Replica replica, byte[] message) {
         try {
-            Reaction unused = ReplicaLog.of(replica).replayOne(message);
+            Reaction unused = ReplicaHost.of(replica).log().replayOne(message);
         } catch (CrdtException unreadable) {
             LOGGER.log(
                     Level.WARNING,
@@ -136,7 +144,7 @@ public record OwnChanges(
     }
 
     /**
-     * Returns changes in the form in which an empty replica shows them, once it has {@linkplain ReplicaLog#skipTo skipped} to their first
+     * Returns changes in the form in which an empty replica shows them, once it has {@linkplain SharedLog#skipTo skipped} to their first
      * version. Counters have only the amounts of these changes, edited items of lists exist, and operations wait for no others.
      *
      * @param reader lends its codec and its types
@@ -146,6 +154,6 @@ public record OwnChanges(
     }
 
     private static Surroundings surroundings(Replica replica, List<byte[]> messages) {
-        return new Surroundings(replica.state().codec(), replica.knownTypes(), messages);
+        return new Surroundings(replica.parts().state().codec(), replica.parts().knownTypes(), messages);
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica;
+package org.crdt4j.replica.host;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,6 +11,7 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.exchange.Incoming;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.parts.ReplicaParts;
 import org.crdt4j.replica.queue.ServerReplay;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upload.Review;
@@ -28,7 +29,8 @@ import org.crdt4j.replica.upload.ValueSizes;
 @InternalApi
 public final class CheckedUpload {
 
-    private final Replica replica;
+    private final ReplicaHost host;
+    private final ReplicaParts parts;
     private final ReplicaState state;
     private final Predicate<ReplicaId> mayWrite;
     private final UploadDeltas deltas;
@@ -38,21 +40,22 @@ public final class CheckedUpload {
     private VersionVector checkedAt = VersionVector.empty();
 
     private CheckedUpload(
-            Replica replica,
+            ReplicaHost host,
             Supplier<List<Message.AnyPush>> upload,
             Predicate<ReplicaId> mayWrite,
             UploadDeltas deltas) {
-        this.replica = replica;
+        this.host = host;
+        parts = host.parts;
         this.mayWrite = mayWrite;
         this.deltas = deltas;
-        state = replica.state();
-        replica.lock().reading(() -> check(upload));
+        state = parts.state();
+        parts.lock().reading(() -> check(upload));
     }
 
-    static CheckedUpload of(Replica replica, List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
-        ReplicaState state = replica.state();
+    static CheckedUpload of(ReplicaHost host, List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
+        ReplicaState state = host.parts.state();
         return new CheckedUpload(
-                replica,
+                host,
                 () -> UploadCheck.pushesIn(messages, state.codec()),
                 mayWrite,
                 new UploadDeltas(state.settings()));
@@ -60,7 +63,7 @@ public final class CheckedUpload {
 
     private List<Message.AnyPush> check(Supplier<List<Message.AnyPush>> upload) {
         try {
-            pushes = new UploadCheck(state, replica.unreadableObjects(), mayWrite, deltas).accepted(upload.get());
+            pushes = new UploadCheck(state, parts.unreadable(), mayWrite, deltas).accepted(upload.get());
             checkedAt = state.version();
             return pushes;
         } catch (CrdtException refusal) {
@@ -71,7 +74,7 @@ public final class CheckedUpload {
 
     /* Returns the pushes that are new now. */
     List<Message.AnyPush> pushes() {
-        return replica.lock().reading(() -> state.version().equals(checkedAt) ? pushes : check(() -> pushes));
+        return parts.lock().reading(() -> state.version().equals(checkedAt) ? pushes : check(() -> pushes));
     }
 
     /**
@@ -82,7 +85,7 @@ public final class CheckedUpload {
     public CheckedUpload partOf(ReplicaId origin, Predicate<ReplicaId> writers) {
         List<Message.AnyPush> own =
                 pushes.stream().filter(push -> push.origin().equals(origin)).toList();
-        return new CheckedUpload(replica, () -> own, writers, deltas);
+        return new CheckedUpload(host, () -> own, writers, deltas);
     }
 
     /** Returns whether a {@linkplain #partOf part} of this upload is all of it. */
@@ -92,7 +95,7 @@ public final class CheckedUpload {
 
     /** Returns by how many bytes it would make the values of its objects smaller, or a negative number. Visits these objects, under the lock. */
     public long bytesFreed() {
-        return replica.lock().reading(() -> ValueSizes.freedBy(pushes(), deltas, replica.unreadableObjects()));
+        return parts.lock().reading(() -> ValueSizes.freedBy(pushes(), deltas, parts.unreadable()));
     }
 
     /**
@@ -102,12 +105,12 @@ public final class CheckedUpload {
      * @param reissues whether the client issues its later entries again without a refused one
      */
     public UploadReview review(VersionVector confirmed, boolean reissues) {
-        return replica.log().atomically(() -> {
+        return host.atomically(() -> {
             Review.Separation separation =
-                    reissues ? new ServerReplay(state, replica.lock(), replica.knownTypes()) : Review.Separation.NONE;
+                    reissues ? new ServerReplay(state, parts.lock(), parts.knownTypes()) : Review.Separation.NONE;
             Review review =
-                    new Review(state, replica.lock(), replica.knownTypes(), pushes(), deltas, confirmed, separation);
-            return new UploadReview(replica, this, review);
+                    new Review(state, parts.lock(), parts.knownTypes(), pushes(), deltas, confirmed, separation);
+            return new UploadReview(host, this, review);
         });
     }
 
@@ -121,7 +124,7 @@ public final class CheckedUpload {
             Message unused = state.codec().decode(MessageFormat.INSTANCE, Uploads.message(merged, state.codec()));
             return merged;
         };
-        return new CheckedUpload(replica, readable, mayWrite, deltas);
+        return new CheckedUpload(host, readable, mayWrite, deltas);
     }
 
     /**
@@ -130,14 +133,14 @@ public final class CheckedUpload {
      * @return the messages to append to the log; empty if nothing was new
      */
     public List<byte[]> apply() {
-        return replica.log().atomically(() -> {
+        return host.atomically(() -> {
             List<Message.AnyPush> fresh = pushes();
             if (fresh.isEmpty()) {
                 return List.of();
             }
             byte[] message = Uploads.message(fresh, state.codec());
             Incoming checked = Incoming.checked(state.codec(), message, Uploads.together(fresh), deltas);
-            ReplicaLog.throwRefusal(replica.receiveTrusted(checked));
+            SharedLog.throwRefusal(parts.receiveTrusted(checked));
             return List.of(message);
         });
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica;
+package org.crdt4j.replica.host;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +17,7 @@ import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.initial.IdentityChange;
 import org.crdt4j.replica.initial.InitialEvents;
 import org.crdt4j.replica.initial.InitialIds;
@@ -47,7 +48,7 @@ public final class Adoption {
     private Adoption(Replica source, Replica target) {
         this.source = source;
         this.target = target;
-        codec = source.state().codec().plain();
+        codec = source.parts().state().codec().plain();
     }
 
     /**
@@ -72,9 +73,10 @@ public final class Adoption {
         IdentityChange change = new IdentityChange(adoption.codec, adoption::successorOf);
         for (byte[] message : messages) {
             adoption.withoutInternalObjects(message, writers)
-                    .forEach(each -> adoption.add(change.apply(each, source.knownTypes())));
+                    .forEach(each ->
+                            adoption.add(change.apply(each, source.parts().knownTypes())));
         }
-        target.log().atomically(() -> {
+        ReplicaHost.of(target).atomically(() -> {
             initial.forEach(adoption::repeatDeletion);
             adoption.after.values().forEach(adoption::finish);
             return true;
@@ -83,14 +85,15 @@ public final class Adoption {
     }
 
     private void add(byte[] message) {
-        target.log().replay(List.of(message));
+        ReplicaHost.of(target).log().replay(List.of(message));
         log.add(message);
     }
 
     /* A server keeps its own notes, such as those of expiry, and takes none from a client. */
     private List<byte[]> withoutInternalObjects(byte[] message, Set<ReplicaId> writers) {
         List<byte[]> messages = new ArrayList<>();
-        for (Message.AnyPush push : PushJoin.pushesIn(source.state().codec().decode(MessageFormat.INSTANCE, message))) {
+        for (Message.AnyPush push :
+                PushJoin.pushesIn(source.parts().state().codec().decode(MessageFormat.INSTANCE, message))) {
             List<Message.Part> parts = push.parts().stream()
                     .filter(part -> !writers.contains(push.origin())
                             || !ObjectNames.isInternal(part.row().name()))
@@ -107,7 +110,7 @@ public final class Adoption {
             named.add(identity.id());
             return identity;
         });
-        messages.forEach(message -> collecting.apply(message, source.knownTypes()));
+        messages.forEach(message -> collecting.apply(message, source.parts().knownTypes()));
         for (ReplicaId writer : new TreeSet<>(writers)) {
             Long low = named.lower(writer.id());
             Long high = named.higher(writer.id());
@@ -139,8 +142,9 @@ public final class Adoption {
     /* The source may have deleted initial content and dropped its object. The server may have the same content, and has to hear of that. */
     private void repeatDeletion(byte[] message) {
         Message.Push content = (Message.Push) codec.decode(MessageFormat.INSTANCE, message);
-        CrdtType<?, ?, ?> type = source.knownTypes().find(content.row().type());
-        boolean isKept = target.state()
+        CrdtType<?, ?, ?> type = source.parts().knownTypes().find(content.row().type());
+        boolean isKept = target.parts()
+                .state()
                 .objects()
                 .find(content.row().name(), type.name())
                 .filter(entry -> entry.clock().contiguous(content.origin()) > 0)
@@ -155,7 +159,7 @@ public final class Adoption {
     private void finish(ReplicaId writer) {
         boolean endsOnAnObject = false;
         for (ObjectEntry<?, ?, ?> entry :
-                target.state().objects().startingWith("").toList()) {
+                target.parts().state().objects().startingWith("").toList()) {
             if (entry.isReadable() && entry.crdt() instanceof BoundedCounter live) {
                 BoundedCounter own = new BoundedCounter(InitialEvents.context(writer, 0));
                 own.join(live.state());

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.parts;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+
+/** The settings of a builder that the API does not offer. */
+public interface BuilderParts {
+
+    Codec codec();
+
+    Clock clock();
+
+    /** Returns the times to live, by prefix. */
+    Map<String, Duration> timesToLive();
+
+    void setRole(Role role);
+
+    void setIdentities(Supplier<ReplicaId> identities);
+
+    /** Keeps the replicas from deleting expired objects and from bringing their content back. */
+    void keepExpiredObjects();
+
+    /** Gives the builder another codec and the role {@link Role#COPY}, and opens a replica. */
+    ReplicaParts openCopy(Codec codec);
+}
