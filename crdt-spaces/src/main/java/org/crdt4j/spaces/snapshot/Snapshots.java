@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.host.Housekeeping;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Replay;
@@ -73,11 +72,13 @@ public final class Snapshots {
         boolean isRequired = required.remove(space);
         forget(space);
         LoadedSpace loaded = spaces.cache.peek(space);
-        Subscription turn = spaces.largeCopies.beginSnapshot(loaded == null ? store.size(space) : loaded.logBytes());
+        boolean isLarge = spaces.budget.isLargeSnapshot(loaded == null ? store.size(space) : loaded.logBytes());
+        long bytes = isLarge ? spaces.largeEncodings.capacity() : 0;
+        spaces.largeEncodings.take(bytes);
         try {
             make(space, loaded, isRequired);
         } finally {
-            turn.close();
+            spaces.largeEncodings.release(bytes);
         }
     }
 
