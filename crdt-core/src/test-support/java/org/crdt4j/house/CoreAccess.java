@@ -52,7 +52,8 @@ public final class CoreAccess {
             }
 
             private boolean isForbidden(String name) {
-                return !name.matches(OTHER_MODULES) && allowed.stream().noneMatch((name.replace('$', '.') + ".")::startsWith);
+                return !name.matches(OTHER_MODULES)
+                        && allowed.stream().noneMatch((name.replace('$', '.') + ".")::startsWith);
             }
         });
     }

@@ -68,7 +68,8 @@ final class ReplicaLogTest {
     void splitting() {
         source.counter("left out").increment();
         from.messagesOf("tags"::equals)
-                .forEachRemaining(message -> assertEquals(List.of(), to.replayOne(message).refusals()));
+                .forEachRemaining(
+                        message -> assertEquals(List.of(), to.replayOne(message).refusals()));
         assertCopied();
         assertEquals(0, target.counter("left out").value());
     }
@@ -76,7 +77,8 @@ final class ReplicaLogTest {
     @Test
     void importing() {
         source.deltasSince(NOTHING)
-                .forEach(message -> assertEquals(List.of(), to.importOne(message).refusals()));
+                .forEach(
+                        message -> assertEquals(List.of(), to.importOne(message).refusals()));
         to.imported(NOTHING);
         assertCopied();
     }
@@ -87,7 +89,8 @@ final class ReplicaLogTest {
         source.set("tags").remove("a");
         from.removeTraces();
         assertEquals(
-                List.of("tags"), to.changesUntil(source).stream().map(ObjectChange::name).toList());
+                List.of("tags"),
+                to.changesUntil(source).stream().map(ObjectChange::name).toList());
         assertEquals(List.of(), from.withoutWayBack(any -> true));
         from.restore(target, any -> true);
         assertEquals(Set.of("a", "b"), source.set("tags").elements());

@@ -125,7 +125,25 @@ final class HouseRulesTest {
             noClasses().should().dependOnClassesThat().resideInAnyPackage("com.esotericsoftware..", "java.sql..");
 
     @ArchTest
-    static final ArchRule oneWayIntoTheCore = CoreAccess.onlyThroughTheHostOr("platform", "internal.CloseListeners", "crdt.PrintableText", "crdt.RightsRule", "codec.ClassConflict", "codec.ClassLayout", "codec.ClassLayouts", "document.Document.field", "document.Document.hiddenParts", "document.Document.readAny", "document.Policy", "document.ProtectedItems", "replica.Replica.readTogether", "replica.Replica.trim", "replica.RoutedObjects", "replica.queue.Entry", "replica.queue.Reissued", "replica.queue.Verdicts");
+    static final ArchRule oneWayIntoTheCore = CoreAccess.onlyThroughTheHostOr(
+            "platform",
+            "internal.CloseListeners",
+            "crdt.PrintableText",
+            "crdt.RightsRule",
+            "codec.ClassConflict",
+            "codec.ClassLayout",
+            "codec.ClassLayouts",
+            "document.Document.field",
+            "document.Document.hiddenParts",
+            "document.Document.readAny",
+            "document.Policy",
+            "document.ProtectedItems",
+            "replica.Replica.readTogether",
+            "replica.Replica.trim",
+            "replica.RoutedObjects",
+            "replica.queue.Entry",
+            "replica.queue.Reissued",
+            "replica.queue.Verdicts");
 
     @ArchTest
     static final ArchTests common = ArchTests.in(CommonRules.class);

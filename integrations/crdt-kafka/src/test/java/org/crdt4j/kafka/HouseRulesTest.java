@@ -41,7 +41,12 @@ final class HouseRulesTest {
             noClasses().should().dependOnClassesThat().resideInAPackage("com.esotericsoftware..");
 
     @ArchTest
-    static final ArchRule oneWayIntoTheCore = CoreAccess.onlyThroughTheHostOr("codec.ClassConflict", "codec.ClassLayout", "codec.ClassLayouts", "codec.Codec.reportingClasses", "replica.RoutedObjects");
+    static final ArchRule oneWayIntoTheCore = CoreAccess.onlyThroughTheHostOr(
+            "codec.ClassConflict",
+            "codec.ClassLayout",
+            "codec.ClassLayouts",
+            "codec.Codec.reportingClasses",
+            "replica.RoutedObjects");
 
     @ArchTest
     static final ArchTests common = ArchTests.in(CommonRules.class);
