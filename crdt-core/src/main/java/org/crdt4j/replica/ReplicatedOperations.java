@@ -14,7 +14,7 @@ import org.crdt4j.op.OperationObject;
 import org.crdt4j.op.SourceConsumer;
 import org.crdt4j.op.SourceId;
 import org.crdt4j.op.SourcePartition;
-import org.crdt4j.replica.host.InitialContent;
+import org.crdt4j.replica.initial.InitialIds;
 
 /**
  * A handle of an object of an operation-based type: a movable tree, your own operation-based type, or the operation-based form of a
@@ -174,7 +174,7 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
 
         @Override
         public boolean isEdited() {
-            return object.ask(live -> !live.delivered().origins().stream().allMatch(InitialContent::isInitial));
+            return object.ask(live -> !live.delivered().origins().stream().allMatch(InitialIds::isInitial));
         }
     }
 }
