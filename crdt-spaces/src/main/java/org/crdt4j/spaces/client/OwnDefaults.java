@@ -90,10 +90,10 @@ final class OwnDefaults {
                 .orElse(null);
     }
 
-    private static Step stepFor(Track track, LoadedSpace loaded, List<byte[]> late) {
+    private static ReissueStep stepFor(Track track, LoadedSpace loaded, List<byte[]> late) {
         track.heldBack.forgetContentIn(
                 ReplicaHost.of(loaded.replica()).serving().lastEventsIn(late));
-        Step step = new Step(new Backlog(track, loaded, VersionVector.empty()));
+        ReissueStep step = new ReissueStep(new Backlog(track, loaded, VersionVector.empty()));
         step.verdicts.dropDefaults(late, RIVAL);
         return step;
     }
