@@ -133,7 +133,6 @@ final class HouseRulesTest {
             "codec.ClassConflict",
             "codec.ClassLayout",
             "codec.ClassLayouts",
-            "document.Document.field",
             "document.Document.hiddenParts",
             "document.Document.readAny",
             "document.Policy",
