@@ -3,6 +3,7 @@ package org.crdt4j.replica.upload;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.Message;
 
 /** Some pushes, and their joined delta for each object. Content that a later push overwrites is not in that delta. Immutable. */
@@ -100,8 +102,11 @@ final class Effect {
             return pushes;
         }
         Map<ReplicaId, Run> runs = new LinkedHashMap<>();
-        pushes.forEach(push ->
-                runs.computeIfAbsent(push.origin(), origin -> new Run(push)).add(push));
+        /* The last push gets the removals. It must not be one of initial content, since other devices have that event already. */
+        pushes.stream()
+                .sorted(Comparator.comparing(push -> !InitialIds.isInitial(push.origin())))
+                .forEach(push -> runs.computeIfAbsent(push.origin(), origin -> new Run(push))
+                        .add(push));
         Map<Key, List<Message.Row>> rows = pushes.stream()
                 .flatMap(push -> push.parts().stream())
                 .map(Message.Part::row)

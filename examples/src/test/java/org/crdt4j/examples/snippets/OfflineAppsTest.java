@@ -100,10 +100,12 @@ final class OfflineAppsTest {
         Queue<Object> screen = new ConcurrentLinkedQueue<>();
         Consumer<Object> show = screen::add;
 
+        // snippet: offline-screen
         var bobs = bob.space("list/family").<String>movableList("items");
-        bobs.onChange(change -> show.accept(bobs.elements()));
+        bobs.onChange(first -> show.accept(first), change -> show.accept(bobs.elements()));
 
-        ann.space("list/family").<String>movableList("items").add("milk"); // online or not
+        ann.space("list/family").<String>movableList("items").add("milk"); // Bob's screen shows [milk]
+        // end
         until(() -> screen.contains(List.of("milk")));
 
         server.close();
@@ -146,13 +148,11 @@ final class OfflineAppsTest {
         assertEquals(Set.of(), news.set("items").elements());
 
         screen.clear();
-        // snippet: offline-set-aside
         for (SetAsideWork work : ann.sync().setAside()) {
             show.accept(work.space() + ", " + work.reason().kind());
             show.accept(work.read().set("items").elements()); // only what this user has added
             work.discard();
         }
-        // end
         assertEquals(
                 List.of("news, RESET", Set.of("free beer")),
                 screen.stream()
@@ -180,6 +180,29 @@ final class OfflineAppsTest {
         here.set(Map.of("row", "3"));
         // end
         until(() -> screen.contains("bob {row=7}"));
+    }
+
+    @Test
+    void clientOfTheReadme_reachesAnotherClient() {
+        record Task(String title, boolean done) {}
+        int port = startServer(0).port();
+        URI address = URI.create("ws://127.0.0.1:" + port + "/spaces");
+        Path file = folder.resolve("ann.db");
+        String token = "token-of-ann";
+        // snippet: readme-client
+        try (Spaces device = Spaces.builder("ann")
+                .store(JdbcStore.file(file))
+                .server(address, () -> token)
+                .open()) {
+            Space family = device.space("list/family");
+            family.document("task").update(Task.class, it -> new Task("Roof", it.done())); // online or not
+        }
+        // end
+
+        startClient("ann", port).space("list/family").sync().synced().join();
+        Space bob = startClient("bob", port).space("list/family");
+        bob.sync().synced().join();
+        assertEquals(new Task("Roof", false), bob.document("task").read(Task.class));
     }
 
     @Test
