@@ -75,7 +75,7 @@ final class HouseRulesTest {
             Map.entry("upload", 11),
             Map.entry("queue", 12),
             Map.entry("rights", 9),
-            Map.entry("parts", 12));
+            Map.entry("parts", 13));
 
     /** The one package that lies above {@code replica}. It is the way into a replica for other modules. */
     private static final String HOST = REPLICA + ".host";
