@@ -199,14 +199,24 @@ public final class Reissuing {
                     () -> CausalContext.of(at.present())
                             .minus(source.names.of(CausalContext.of(at.after())))
                             .minus(hasDefaults(at.before()) ? CausalContext.empty() : source.unseen)));
-            if (purpose
-                    == Purpose.HOLD_BACK) { // the first attempt did not have the held-back edits that keep all their
-                // content
+            /* The first attempt did not have the held-back edits that keep all their content. */
+            if (purpose == Purpose.HOLD_BACK) {
                 CausalContext.of(at.present())
-                        .minus(source.names.of(CausalContext.of(at.after())))
+                        .minus(source.names.of(CausalContext.of(at.after()).join(leftAlone(at.before()))))
                         .forEachInterval(this::removeIfHeldBack);
             }
         }
+    }
+
+    /* Returns the writes that the edit has seen and not replaced. If they are gone afterwards, a later edit has removed them. */
+    private CausalContext leftAlone(DotStore<?> before) {
+        MutableCausalContext dots = new MutableCausalContext();
+        before.forEachDot((origin, counter) -> {
+            if (!source.context.covers(origin, counter)) {
+                dots.add(origin, counter);
+            }
+        });
+        return dots.snapshot();
     }
 
     private void removeIfHeldBack(ReplicaId origin, long low, long high) {
