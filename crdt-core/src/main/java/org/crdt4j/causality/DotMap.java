@@ -185,6 +185,13 @@ public abstract sealed class DotMap<K, S extends DotStore<S>>
         return row < 0 ? null : store(row);
     }
 
+    /** Returns the listed key that equals one, or that key if there is none. */
+    @InternalApi
+    public final K keyLike(K key) {
+        int row = find(key);
+        return row < 0 ? key : key(row);
+    }
+
     /**
      * Returns whether a key is listed.
      *

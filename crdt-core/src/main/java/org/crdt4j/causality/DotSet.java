@@ -3,6 +3,7 @@ package org.crdt4j.causality;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
@@ -150,6 +151,16 @@ public abstract sealed class DotSet implements DotStore<DotSet>, Reissuable<DotS
     public DotSet reissued(Versions<DotSet> at, Reissuing edit) {
         edit.supersede(this, at);
         return added(at.after(), edit);
+    }
+
+    /** Returns whether the greatest dot of this result of a join is the greatest one of the other side, and was not that of this side. */
+    final boolean takesLastFrom(DotSet theirs, DotSet mine) {
+        if (isEmpty() || theirs.isEmpty()) {
+            return false;
+        }
+        Dot last = Collections.max(dots());
+        return last.equals(Collections.max(theirs.dots()))
+                && (mine.isEmpty() || !last.equals(Collections.max(mine.dots())));
     }
 
     /** Returns the new names of the dots that an edit adds, given the same place after it. */

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
 
-    /* The column type depends on the stores, which are all of one kind. An empty table chooses it when the first store is added. */
+    /* The column type depends on the stores, which are all of one kind. An empty table chooses it when the first store is added.
+     *
+     * Equal elements of a set can differ in their content. A row with a dot set therefore has the key that came with its greatest dot. */
 
     private static final DotTable<Object, DotSet> NONE = new DotTable<Object, DotSet>(false, null);
 
@@ -343,12 +345,17 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
     void putAt(int place, int hash, OneDotMap<K, S> event) {
         if (!(column instanceof DotColumn<S> dots)) {
             set(place, event.key(), hash, event.store());
+            if (place >= 0 && event instanceof OneAdd) {
+                rows.setKey(place, event.key());
+            }
             return;
         }
         int row = place;
         if (place < 0) {
             row = rows.add(place, event.key(), hash);
             dots.reserve(rows.capacity());
+        } else if (event instanceof OneAdd) {
+            rows.setKey(place, event.key());
         }
         dots.set(row, event);
     }
@@ -376,6 +383,15 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
             column.set(row, store);
         } else {
             target.set(row, store);
+        }
+    }
+
+    private void setKey(int row, K equal) {
+        RowPatch<K, S> target = patchToWrite();
+        if (target == null) {
+            rows.setKey(row, equal);
+        } else {
+            target.setKey(row, equal);
         }
     }
 
@@ -453,7 +469,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
     private void joinAbsent(DotTable<K, S> other, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
         for (int row = size() - 1; row >= 0; row--) {
             if (other.find(key(row), hash(row)) < 0) {
-                joinStore(row, store(row).bottom(), scope, observer);
+                joinStore(row, key(row), store(row).bottom(), scope, observer);
             }
         }
     }
@@ -470,7 +486,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
             K key, int hash, S theirs, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
         int row = find(key, hash);
         if (row >= 0) {
-            joinStore(row, theirs, scope, observer);
+            joinStore(row, key, theirs, scope, observer);
         } else {
             joinNew(key, hash, theirs, scope, observer);
         }
@@ -493,7 +509,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
         }
     }
 
-    void joinStore(int row, S theirs, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
+    void joinStore(int row, K theirKey, S theirs, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
         K key = key(row);
         S before = store(row);
         JoinScope inner = inner(scope, observer);
@@ -505,6 +521,11 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
             remove(row);
         } else if (after != before) {
             setStore(row, after);
+            if (theirKey != key
+                    && after instanceof DotSet adds
+                    && adds.takesLastFrom((DotSet) theirs, (DotSet) before)) {
+                setKey(row, theirKey);
+            }
         }
         if (observer != null && inner.changed()) {
             observer.changed(key, before, after.isEmpty() ? null : after);
@@ -524,9 +545,12 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
             scope.markChanged();
         } else if (column instanceof DotColumn<S> dots && dots.isOne(at) && dots.isCovered(at, scope.theirs())) {
             dots.take(at, theirs, row);
+            if (dots instanceof DotSetColumn) {
+                rows.setKey(at, other.key(row));
+            }
             scope.markChanged();
         } else {
-            joinStore(at, other.store(row), scope, null);
+            joinStore(at, other.key(row), other.store(row), scope, null);
         }
     }
 

@@ -146,7 +146,7 @@ final class JoinByDots<K, S extends DotStore<S>> {
     private void joinByKey(int row) {
         int theirs = other.rows().find(target.key(row), target.rows().hash(row));
         S store = theirs < 0 ? target.store(row).bottom() : other.store(theirs);
-        target.joinStore(row, store, scope, observer);
+        target.joinStore(row, theirs < 0 ? target.key(row) : other.key(theirs), store, scope, observer);
     }
 
     private static boolean isCovered(DotColumn<?> column, int row, long[] contiguous, DotCover cover) {

@@ -140,6 +140,12 @@ final class RowPatch<K, S extends DotStore<S>> {
         write(row, new Row<>(before.key, before.hash, store));
     }
 
+    /** Replaces the key of a row by an equal one. */
+    void setKey(int row, K equal) {
+        Row<K, S> before = row(row);
+        write(row, new Row<>(equal, before.hash, before.store));
+    }
+
     void append(K key, int hash, S store) {
         morePresent += presence(store);
         edits++;

@@ -96,6 +96,11 @@ public final class KeyRows<K> {
         return (K) keys[row];
     }
 
+    /** Replaces the key of a row by an equal one. */
+    public void setKey(int row, K equal) {
+        keys[row] = equal;
+    }
+
     /** Returns the hash of a row's key. */
     public int hash(int row) {
         return hashes[row];

@@ -126,12 +126,13 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
         replicaContext().admit(value);
         DotMap<V, DotSet> values = valuesOf(key);
         DotSet before = values.get(value);
+        V kept = before == null ? value : values.keyLike(value);
         Dot dot = replicaContext().nextDot();
         DotSet fresh = DotSet.of(dot);
         boolean isNewKey = values.isEmpty();
         Causal<DotMap<K, DotMap<V, DotSet>>> delta = commit(
                 store().put(key, values.put(value, fresh, owner()), owner()),
-                DotMap.touching(key, DotMap.touching(value, fresh)),
+                DotMap.touching(key, DotMap.touching(kept, fresh)),
                 CausalContext.superseding(before == null ? DotSet.empty() : before, dot));
         if (before == null && isObserved()) {
             reportKey(key, !isNewKey, true, new SetChange<>(Set.of(value), Set.of()));

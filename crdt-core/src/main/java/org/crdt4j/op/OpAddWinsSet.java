@@ -74,7 +74,8 @@ public final class OpAddWinsSet<E>
      * remove.
      */
     public Operation<E> add(E element) {
-        return new Add<>(element, observed(element));
+        DotSet observed = observed(element);
+        return new Add<>(observed.isEmpty() ? element : storeOf(kernel()).keyLike(element), observed);
     }
 
     /**

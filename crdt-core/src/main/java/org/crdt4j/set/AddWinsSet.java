@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.LiveSet;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If an element is added and removed concurrently, it stays. A remove or a clear cancels exactly the adds that its author had seen.
  * Concurrent adds of one element act as one add; the element is absent once all of them were seen and removed. A removed element can be
- * added again, any number of times.
+ * added again, any number of times. If it then has other content that {@code equals} ignores, all replicas get that content, and one that
+ * receives both changes at once reports the element as added.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps: a remove also takes effect if it arrives before the add that it
  * cancels.
@@ -100,7 +103,7 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
         DotMap<E, DotSet> changed = store().ownedBy(editor);
         ReplicaId replica = replicaContext().replica();
         long event = replicaContext().nextEvent();
-        DotMap<E, DotSet> delta = DotMap.touching(element, replica, event);
+        DotMap<E, DotSet> delta = DotMap.touching(keptFor(element), replica, event);
         DotSet before = changed.replace(delta, editor);
         if (before != null) {
             return commit(changed, delta, CausalContext.superseding(before, new Dot(replica, event)));
@@ -110,6 +113,15 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
             report(new SetChange<>(Set.of(element), Set.of()));
         }
         return committed;
+    }
+
+    /* The set keeps the element that it has, so an add has to send that one. The most common classes are spared the lookup. */
+    private E keptFor(E element) {
+        return isPlain(element) ? element : store().keyLike(element);
+    }
+
+    private static boolean isPlain(Object element) {
+        return element instanceof String || element instanceof Long || element instanceof Integer;
     }
 
     /** Adds several elements in one delta. */
@@ -123,7 +135,9 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
         for (E element : elements) {
             if (!delta.containsKey(element)) {
                 DotMap<E, DotSet> add = DotMap.touching(
-                        element, replicaContext().replica(), replicaContext().nextEvent());
+                        keptFor(element),
+                        replicaContext().replica(),
+                        replicaContext().nextEvent());
                 delta.replace(add, editor);
                 DotSet before = changed.replace(add, owner());
                 if (before != null) {
@@ -195,17 +209,40 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
         if (!isObserved()) {
             return mine.join(theirs, scope);
         }
-        SetChange.Collector<E> changes = new SetChange.Collector<>();
+        Changes changes = new Changes();
         DotMap<E, DotSet> joined = mine.join(theirs, scope, changes);
-        report(changes.change());
+        report(changes.leadingTo(joined));
         return joined;
     }
 
     @Override
     public @Nullable SetChange<E> change(DotMap<E, DotSet> before, DotMap<E, DotSet> after) {
-        SetChange.Collector<E> changes = new SetChange.Collector<>();
+        Changes changes = new Changes();
         before.forEachDifference(after, changes);
-        return changes.change();
+        return changes.leadingTo(after);
+    }
+
+    /* An element that takes the place of an equal one with other content is reported as added. */
+    private final class Changes implements DotMap.Observer<E, DotSet> {
+        private final SetChange.Collector<E> collector = new SetChange.Collector<>();
+        private final List<E> addedAgain = new ArrayList<>();
+
+        @Override
+        public void changed(E element, @Nullable DotSet before, @Nullable DotSet after) {
+            collector.changed(element, before, after);
+            if (before != null && after != null && !isPlain(element)) {
+                addedAgain.add(element);
+            }
+        }
+
+        @Nullable
+        SetChange<E> leadingTo(DotMap<E, DotSet> after) {
+            for (E earlier : addedAgain) {
+                E present = after.keyLike(earlier);
+                collector.put(present, Contents.areSame(earlier, present), true);
+            }
+            return collector.change();
+        }
     }
 
     @Override
