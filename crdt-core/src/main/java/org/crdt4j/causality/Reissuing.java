@@ -4,6 +4,7 @@ package org.crdt4j.causality;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -174,6 +175,13 @@ public final class Reissuing {
         }
         context.addInterval(first.replica(), first.counter(), first.counter() + count - 1);
         return first;
+    }
+
+    /** Adds a new dot that stands for no old one to the context, and returns it. Only for an edit that gets new numbers. */
+    public Dot addUnnamed() {
+        Dot dot = Objects.requireNonNull(events).apply(1);
+        context.add(dot.replica(), dot.counter());
+        return dot;
     }
 
     /** Adds dots of the present state to the context. That removes them unless the new delta has them too. */

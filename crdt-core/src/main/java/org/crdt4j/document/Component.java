@@ -76,7 +76,7 @@ final class Component {
                 ? ValueForm.rawClass(resolved)
                 : component.type();
         hasUnknownType = resolved instanceof TypeVariable;
-        isRecord = kind == Kind.DOCUMENT && RecordType.describes(field.form().type());
+        isRecord = field.holdsRecord();
         this.orElse = orElse(component, orElse);
         boolean hasOwnDefault = orElse != null || component.annotation(OrElse.class) != null;
         Object ofHistory = history.whereAbsent();
@@ -199,7 +199,9 @@ final class Component {
         if (history.isContested()) {
             advice.onContestedName(storedName());
         }
-        Optional<Object> found = field.read(documents, history.names(), depth);
+        Optional<Object> found = isRecord && !optional
+                ? field.readRequired(documents, history.names(), depth)
+                : field.read(documents, history.names(), depth);
         if (found.isPresent()) {
             Object value = found.get();
             if (kind == Kind.REGISTER && field.isNull(value)) {
@@ -224,11 +226,12 @@ final class Component {
     /** Returns a value that was read, or the empty value in the place of a refused record that may be absent. */
     @Nullable
     Object unlessHidden(@Nullable Object read) {
-        return read instanceof Refused && mayBeHidden() ? orElse : read;
+        return read instanceof Refused refused && hides(refused) ? orElse : read;
     }
 
-    boolean mayBeHidden() {
-        return mayBeHidden;
+    /** Returns whether a refused record is left out. A type argument is null only where its record was removed. */
+    boolean hides(Refused record) {
+        return mayBeHidden || (optional && record.isRemainder());
     }
 
     /** Returns what a Java record without a history reads from an absent field, which may be {@link Refused}. */
@@ -320,6 +323,12 @@ final class Component {
         return isNullable ? Optional.ofNullable(value) : value;
     }
 
+    /** Returns the value in a record without the Optional around it. */
+    @Nullable
+    Object contentIn(Object record) {
+        return content(get(record));
+    }
+
     /** Adds the edits that change this component to its value in a record, which is stored under one of some paths. */
     void compare(
             Document root,
@@ -355,7 +364,7 @@ final class Component {
             edits.add(() -> places.get(0).assign(FieldForm.NULL));
             return;
         }
-        if (content(after) == null && paths.get(0).isEmpty() && presence.dependsOn(this, root, record)) {
+        if (content(after) == null && paths.get(0).isEmpty() && presence.dependsOn(this, root)) {
             edits.add(() -> places.get(0).clearRegister());
             return;
         }
@@ -363,14 +372,14 @@ final class Component {
             edits.add(() -> places.get(0).touch(kind));
             field.initialize(places.get(0), whereAbsent, edits);
         }
-        Object added = optional && content(before) == null ? content(after) : null;
-        if (added != null && field.replacesHidden(places, added, edits)) {
-            return;
-        }
         if (kind == Kind.REGISTER && history.earlyName() != null) {
             new SplitField(field).assign(places, history.earlyName(), content(after), edits);
         } else {
-            field.compare(places, content(before), content(after), edits);
+            if (optional && !(before instanceof Refused)) {
+                field.compareOptional(places, content(before), content(after), edits);
+            } else {
+                field.compare(places, content(before), content(after), edits);
+            }
             String earlyName = history.earlyName();
             if (earlyName != null && !usesEarlyNames) {
                 edits.add(() -> Copies.noteOnlyName(places.get(0), earlyName));

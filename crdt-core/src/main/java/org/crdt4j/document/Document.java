@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * over a remove of the same element; in a flag, enabling wins over disabling; nested documents are joined field by field. Two fields with
  * the same name and different kinds are two different fields, whether they were created concurrently or not. If a field is changed and
  * removed concurrently, it stays with what the change wrote and nothing older; the same applies to a change anywhere in a nested document
- * and the removal of that document. A change that only removes something (an element, a field inside a nested document, or the enabled
+ * and the removal of that document. Reading a record hides such a remainder of a nested record. A change that only removes something (an element, a field inside a nested document, or the enabled
  * state of a flag) does not protect the field against a concurrent removal. A clear removes every field that its author had seen.
  *
  * <p>Access single fields by path, with {@link #at}, or all fields as a Java record, with {@link #read(Class)} and {@link #write(Record)}.
@@ -64,6 +64,13 @@ public final class Document
 
     private int updates;
     private @Nullable MovedItems movedItems;
+    private @Nullable ComparedCopy comparedCopy;
+
+    /* the number of nested documents on a path that the running edits do not add, even if they are absent */
+    private int removedDepth;
+
+    /* of a nested document: whether its field has no dot */
+    private boolean lacksDot;
 
     /**
      * Creates a document without fields.
@@ -141,7 +148,7 @@ public final class Document
                 : Optional.of(type.cast(Refused.accepted(read)));
     }
 
-    /** Returns the nested records and the items that reading leaves out, each with its reason, whose cause a constructor has thrown. */
+    /** Returns the nested records and the items that reading leaves out, each with its reason. A cause is what a constructor has thrown. */
     @InternalApi
     public Map<Path, IllegalStateException> hiddenParts(Policy<?> policy) {
         Map<Path, IllegalStateException> reasons = new LinkedHashMap<>();
@@ -306,23 +313,59 @@ public final class Document
     <T, A> Optional<A> readAt(List<String> names, Kind kind, Function<T, ? extends A> query) {
         String name = names.get(0);
         if (names.size() == 1) {
-            return readKey(new Field(name, kind), field -> query.apply(Document.<T>cast(field.live())));
+            Field key = new Field(name, kind);
+            return readKey(key, field -> query.apply(Document.<T>cast(liveOf(key, field))));
         }
         List<String> below = names.subList(1, names.size());
         return readKey(new Field(name, Kind.DOCUMENT), field -> ((Document) field.live()).readAt(below, kind, query))
                 .flatMap(answer -> answer);
     }
 
+    private CausalCrdt<?, ?> liveOf(Field key, FieldObject<?, ?, ?> field) {
+        CausalCrdt<?, ?> live = field.live();
+        if (live instanceof Document nested) {
+            nested.lacksDot = !hasDot(key);
+        }
+        return live;
+    }
+
+    private boolean hasDot(Field field) {
+        KeyStore<FieldStore> entry = store().get(field);
+        return entry != null && !entry.alive().isEmpty();
+    }
+
+    /* Returns whether this is what a removal has left of a nested document beside an edit. An item has a mark of its own. */
+    boolean isRemainder() {
+        return lacksDot && !StoredItems.isItem(this);
+    }
+
     <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAt(List<String> names, Kind kind, Consumer<T> mutators) {
         updates++;
+        return updateAt(names, kind, mutators, removedDepth);
+    }
+
+    private <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAt(
+            List<String> names, Kind kind, Consumer<T> mutators, int removed) {
         String name = names.get(0);
         if (names.size() == 1) {
             return updateKey(new Field(name, kind), field -> field.update(live -> mutators.accept(cast(live))));
         }
         List<String> below = names.subList(1, names.size());
-        return updateKey(
-                new Field(name, Kind.DOCUMENT),
-                field -> field.update(inside -> ((Document) inside).updateAt(below, kind, mutators)));
+        Field nested = new Field(name, Kind.DOCUMENT);
+        Consumer<FieldObject<?, ?, ?>> change =
+                field -> field.update(inside -> ((Document) inside).updateAt(below, kind, mutators, removed - 1));
+        return removed > 0 || hasDot(nested) ? editKey(nested, change) : updateKey(nested, change);
+    }
+
+    /* runs the edits of a nested document that has been removed since it was read, as if they were concurrent with that removal */
+    void editRemoved(Place nested, List<Runnable> edits) {
+        int enclosing = removedDepth;
+        removedDepth = nested.names().size();
+        try {
+            edits.forEach(Runnable::run);
+        } finally {
+            removedDepth = enclosing;
+        }
     }
 
     <T> Causal<DotMap<Field, KeyStore<FieldStore>>> reduceAt(List<String> names, Kind kind, Consumer<T> mutators) {
@@ -354,7 +397,7 @@ public final class Document
      */
     @InternalApi
     public Optional<CausalCrdt<?, ?>> field(Field field) {
-        return readKey(field, FieldObject::live);
+        return readKey(field, object -> liveOf(field, object));
     }
 
     /** Like the other form, for a field at any depth. */
@@ -373,6 +416,24 @@ public final class Document
         return updateKey(field, object -> object.update(mutators));
     }
 
+    /**
+     * Like {@link #updateField}, for changes that give a field the content that it has in an earlier version of this document. What was
+     * the remainder of a removed document there is one here too.
+     */
+    @InternalApi
+    public void restoreField(Field field, Document earlier, Consumer<CausalCrdt<?, ?>> mutators) {
+        boolean isNested = field.kind() == Kind.DOCUMENT;
+        boolean wasRemainder = isNested && !earlier.hasDot(field);
+        if (wasRemainder && hasDot(field)) {
+            removeKey(field);
+        }
+        if (wasRemainder || (isNested && hasDot(field))) {
+            editKey(field, object -> object.update(mutators));
+        } else {
+            updateField(field, mutators);
+        }
+    }
+
     /* callers pass the kind that belongs to the type they expect */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <T> T cast(Object live) {
@@ -388,6 +449,13 @@ public final class Document
                 edit.run();
             }
         });
+    }
+
+    ComparedCopy comparedCopy() {
+        if (comparedCopy == null) {
+            comparedCopy = new ComparedCopy(this);
+        }
+        return comparedCopy;
     }
 
     MovedItems movedItems() {
@@ -420,7 +488,8 @@ public final class Document
 
     /**
      * For a nested document that was added or removed, the report also contains its own path, without a change; otherwise only the paths of
-     * its fields.
+     * its fields. If a removal takes none of its fields, because concurrent edits have replaced them all, its path is reported as updated,
+     * without a change. A record there is hidden from then on.
      */
     @Override
     protected MapChange<Path, Optional<Object>> reportOf(MapChange<Field, Optional<Object>> change) {
@@ -430,7 +499,7 @@ public final class Document
         change.added().forEach((field, inside) -> added.put(pathOf(field), leaf(field, inside)));
         change.removed().forEach((field, inside) -> removed.put(pathOf(field), leaf(field, inside)));
         change.updated().forEach((field, inside) -> {
-            if (field.kind() != Kind.DOCUMENT) {
+            if (field.kind() != Kind.DOCUMENT || inside.isEmpty()) {
                 updated.put(pathOf(field), inside);
             }
         });
@@ -451,6 +520,15 @@ public final class Document
     protected boolean isReported(
             DotMap<Field, KeyStore<FieldStore>> store, DotMap<Field, KeyStore<FieldStore>> other, Field field) {
         return !StoredItems.isRemainder(store, other, field);
+    }
+
+    @InternalApi
+    @Override
+    protected boolean reportsDots(Field field, FieldStore child) {
+        return field.kind() == Kind.DOCUMENT
+                && child.content() instanceof DotMap<?, ?> fields
+                && !fields.containsKey(StoredItems.ORDER)
+                && !fields.containsKey(StoredItems.ADDED);
     }
 
     /* The order marks a list. It has to outlast a removal of the list as long as any edit of an item does. */

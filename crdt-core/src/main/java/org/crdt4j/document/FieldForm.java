@@ -125,6 +125,14 @@ final class FieldForm {
                 : valueOfAll(liveIn(documents, names, kind), names.get(0), depth);
     }
 
+    /** Like {@link #read(List, List, int)}, for a nested record that cannot be absent. It is read even if a removal has left only a part. */
+    Optional<Object> readRequired(List<Document> documents, List<String> names, int depth) {
+        List<Document> stored = documentsIn(documents, names);
+        return stored.isEmpty()
+                ? read(documents, names, depth)
+                : Optional.of(nested().readOrRefusal(stored, depth + 1));
+    }
+
     private static List<Object> liveIn(List<Document> documents, List<String> names, Kind kind) {
         List<Object> fields = storedIn(documents, names, kind);
         if (kind != Kind.REGISTER || documents.size() * names.size() == 1) {
@@ -185,9 +193,7 @@ final class FieldForm {
         }
         List<Document> documents = fields.stream().map(Document.class::cast).toList();
         return Optional.of(
-                entries != null
-                        ? entries.read(documents, name, depth + 1)
-                        : nested().readOrRefusal(documents, depth + 1));
+                entries != null ? entries.read(documents, name, depth + 1) : nested().readPart(documents, depth + 1));
     }
 
     /** Returns the value of a live field that is not a document. */
@@ -213,8 +219,23 @@ final class FieldForm {
         return stored.equals(NULL) && !form.type().isInstance(NULL);
     }
 
+    boolean holdsRecord() {
+        return kind == Kind.DOCUMENT && RecordType.describes(form.type());
+    }
+
+    /** Like {@link #compare(List, Object, Object, List)}, for a changed value that may be absent. */
+    void compareOptional(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+        if (after != null && holdsRecord()) {
+            new OptionalRecord(this, places).compare(before, after, edits);
+        } else {
+            compare(places, before, after, edits);
+        }
+    }
+
     /** Like {@link #compare(Place, Object, Object, List)}, for a value that can be in several places; the first has its first name. */
-    void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+    void compare(List<Place> places, @Nullable Object read, @Nullable Object after, List<Runnable> edits) {
+        boolean isCounted = kind == Kind.COUNTER && after != null && !Contents.areSame(read, after);
+        Object before = isCounted ? uncorrected(places, read, edits) : read;
         if (compound != null) {
             if (!Contents.areSame(before, after)) {
                 compound.compare(places, before, after, edits);
@@ -224,6 +245,23 @@ final class FieldForm {
         } else if (!Contents.areSame(before, after)) {
             new SplitField(this).compare(places, before, after, edits);
         }
+    }
+
+    /* Returns the count that a write starts from. That is the stored one if a constructor has made another of it. */
+    private static @Nullable Object uncorrected(List<Place> places, @Nullable Object read, List<Runnable> edits) {
+        BigInteger stored = BigInteger.ZERO;
+        for (Place place : places) {
+            stored = stored.add(place.bigCount());
+        }
+        if (stored.equals(big(read)) || !places.get(0).document().comparedCopy().isCurrent()) {
+            return read;
+        }
+        if (big(read).signum() != 0) {
+            return stored;
+        }
+        /* A removal cancels the count that the user has not seen once, however many replicas do that. */
+        places.forEach(place -> edits.add(() -> place.removeOnly(Kind.COUNTER)));
+        return read;
     }
 
     /**
@@ -361,32 +399,6 @@ final class FieldForm {
         }
         Object old = before != null ? before : nested().absent(place.names().size() + 1);
         nested().compareAll(place.document(), Place.pathsOf(places), old, after, edits);
-    }
-
-    /**
-     * Returns whether a field has a hidden record, and if so adds the edits that put a new record in its place.
-     *
-     * @throws IllegalStateException if the hidden record {@linkplain NeededValues has to be kept}
-     */
-    boolean replacesHidden(List<Place> places, Object record, List<Runnable> edits) {
-        if (kind != Kind.DOCUMENT
-                || !RecordType.describes(form.type())
-                || !(read(places).orElse(null) instanceof Refused hidden)) {
-            return false;
-        }
-        if (!hidden.isRemainder()) {
-            new NeededValues(nested()).checkReplaceable(places.get(0), hidden, record);
-            document(places, hidden, record, edits);
-            return true;
-        }
-        document(places, null, record, new ArrayList<>()); // only checks, since the edits depend on what is stored
-        edits.add(() -> {
-            places.forEach(place -> place.removeOnly(Kind.DOCUMENT));
-            List<Runnable> afterRemoval = new ArrayList<>();
-            document(places, null, record, afterRemoval);
-            afterRemoval.forEach(Runnable::run);
-        });
-        return true;
     }
 
     /** Adds the edits that write the initial value of a register, or those of a record's registers. Any other write of them wins. */

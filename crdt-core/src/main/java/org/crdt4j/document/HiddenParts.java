@@ -4,6 +4,7 @@ package org.crdt4j.document;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the nested records and the items that a record leaves out because they are {@link Refused}. Takes time for the whole document. */
@@ -22,12 +23,12 @@ final class HiddenParts {
 
     private void inRecord(List<Component> components, List<Document> documents, List<String> path) {
         for (Component component : components) {
-            inField(component.field(), documents, component.storedNames(), component.mayBeHidden(), path);
+            inField(component.field(), documents, component.storedNames(), component::hides, path);
         }
     }
 
     private void inField(
-            FieldForm form, List<Document> parents, List<String> names, boolean mayBeHidden, List<String> above) {
+            FieldForm form, List<Document> parents, List<String> names, Predicate<Refused> hides, List<String> above) {
         List<Document> documents = form.kind() == Kind.DOCUMENT ? FieldForm.documentsIn(parents, names) : List.of();
         if (documents.isEmpty()) {
             return;
@@ -37,11 +38,12 @@ final class HiddenParts {
         MapForm entries = form.entries();
         if (entries != null) {
             for (Object key : entries.keysIn(documents, names.get(0))) {
-                inField(entries.values(), documents, entries.keys().namesOf(key), true, path);
+                inField(entries.values(), documents, entries.keys().namesOf(key), any -> true, path);
             }
         } else if (form.compound() instanceof ListForm list) {
             documents.forEach(items -> inList(list, items, path));
-        } else if (mayBeHidden && form.nested().readOrRefusal(documents, path.size() + 1) instanceof Refused refused) {
+        } else if (form.nested().readPart(documents, path.size() + 1) instanceof Refused refused
+                && hides.test(refused)) {
             found.put(new Path(path, Kind.DOCUMENT), refused);
         } else {
             inRecord(form.nested().components(), documents, path);
@@ -51,7 +53,7 @@ final class HiddenParts {
     private void inList(ListForm list, Document items, List<String> path) {
         for (String name : StoredItems.namesIn(items)) {
             if (FieldForm.documentsIn(List.of(items), List.of(name)).stream().anyMatch(StoredItems::isItem)) {
-                inField(list.item(), List.of(items), List.of(name), true, path);
+                inField(list.item(), List.of(items), List.of(name), any -> true, path);
             }
         }
     }

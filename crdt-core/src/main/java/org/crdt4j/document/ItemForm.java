@@ -102,7 +102,7 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
             record.compare(place, before, after, edits);
         } else if (!stored.has(name)) {
             add(place, after, edits);
-        } else if (record.replacesHidden(List.of(place), after, edits)) {
+        } else if (new OptionalRecord(record, List.of(place)).replacesHidden(after, edits)) {
             edits.add(() -> place.at(StoredItems.ADDED.name()).assignMultiValue(id.storedName()));
         } else if (!Contents.areSame(read(stored.list(), name), Optional.of(after))) {
             record.compare(

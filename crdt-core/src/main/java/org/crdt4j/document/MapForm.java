@@ -93,16 +93,13 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
 
     private void put(List<Place> entry, @Nullable Object before, Object after, List<Runnable> edits) {
         checkName(entry.get(0), before == null, after);
-        if (before == null && values.replacesHidden(entry, after, edits)) {
-            return;
-        }
         if (isQuantities && FieldForm.big(values.read(entry).orElse(null)).signum() < 0) {
             /* Concurrent decrements left a debt that the user has not seen. A removal cancels it once, however many replicas do that. */
             entry.forEach(place -> edits.add(() -> place.removeOnly(Kind.COUNTER)));
         } else if (before == null && values.kind() == Kind.SET) {
             edits.add(() -> entry.get(0).touch(Kind.SET)); // an empty set writes nothing else
         }
-        values.compare(entry, before, after, edits);
+        values.compareOptional(entry, before, after, edits);
     }
 
     /* Released versions would refuse an escaped name, so the two entries that cannot be told from fields of the library are refused. */
@@ -120,15 +117,16 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
     /* a change that has arrived since the record was read is kept, as a concurrent one would be */
     private void remove(List<Place> entry, Object before, List<Runnable> edits) {
         Object present = values.read(entry).orElse(null);
-        if (present == null) {
+        if (present == null || present instanceof Refused) {
             return;
         }
-        if (values.kind() == Kind.COUNTER) {
+        if (Contents.areSame(present, before)
+                || entry.get(0).document().comparedCopy().isCurrent()) {
+            values.compare(entry, present, null, edits);
+        } else if (values.kind() == Kind.COUNTER) {
             BigInteger rest = FieldForm.big(present).subtract(FieldForm.big(before));
             boolean stays = isQuantities ? rest.signum() > 0 : rest.signum() != 0;
             values.compare(entry, present, stays ? rest : null, edits);
-        } else if (Contents.areSame(present, before)) {
-            values.compare(entry, before, null, edits);
         }
     }
 }

@@ -373,6 +373,11 @@ public final class Policy<R extends Record> {
         return reader.read(documents, depth);
     }
 
+    /** Like {@link #readOrRefusal}, for a record that may be absent. What a removal has left of it is refused too. */
+    Object readPart(List<Document> documents, int depth) {
+        return reader.readPart(documents, depth);
+    }
+
     /** Returns whether a record that was read has had a mutable part at any depth. */
     boolean hasMutableRecords() {
         return reader.isMutable();
@@ -388,7 +393,7 @@ public final class Policy<R extends Record> {
             edits.clear(); // an unchanged copy does not bring a deleted document back
             return;
         }
-        edits.add(() -> presence.ensureIn(root));
+        presence.ensureIn(root, edits);
     }
 
     boolean hasOnlyDefaults(Object record) {
@@ -403,7 +408,13 @@ public final class Policy<R extends Record> {
         for (int index = 0; index < components.size(); index++) {
             Component component = components.get(index);
             Object old = before instanceof Refused refused ? refused.content().get(index) : component.get(before);
-            component.compare(root, paths, usesEarlyNames, presence, old, after, edits);
+            root.comparedCopy()
+                    .within(
+                            this,
+                            paths,
+                            component,
+                            old,
+                            () -> component.compare(root, paths, usesEarlyNames, presence, old, after, edits));
         }
         boolean hasOnlyDefaults = DefaultEdit.areAll(edits, earlierEdits);
         if ((edits.size() > earlierEdits || paths.get(0).isEmpty())
@@ -416,8 +427,8 @@ public final class Policy<R extends Record> {
             DefaultEdit.markAll(edits, earlierEdits);
         }
         DefaultEdit.tieToUpdates(root, paths, edits, earlierEdits);
-        if (!hasOnlyDefaults && !(before instanceof Refused)) {
-            new RemovalMarks(this).add(root, paths, before, after, edits, earlierEdits);
+        if (!hasOnlyDefaults && paths.get(0).isEmpty() && !(before instanceof Refused)) {
+            new RemovalMarks(this).add(root, before, after, edits, earlierEdits);
         }
     }
 

@@ -2,38 +2,61 @@
 package org.crdt4j.document;
 
 import java.util.List;
-import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a document in existence whose record has only nulls and empty parts, so that it is found.
  *
- * <p>Such a document gets an empty field of one of its components, which every release reads as that null or empty part. A write that clears
- * the last fields empties a register instead of removing it. That adds no event, so it does not outlast a concurrent deletion.
+ * <p>Such a document gets an empty field of one of its components, which every release reads as that null or empty part. In a document whose
+ * fields can all be cleared, a write empties the first register instead of removing it. That adds no event, so it does not outlast a
+ * concurrent deletion. A replica removes a register only if it has an earlier one, so the earliest outlasts all concurrent writes.
  *
  * @param policy maps the outermost record
  */
 record Presence(Policy<?> policy) {
 
-    /** The empty field for a record that has only optional records. Release 0.4.0 leaves this name out of JSON, as that of a note. */
+    /** The empty field for a record that has only optional records and multi-value registers. Release 0.4.0 leaves this name out of JSON, as that of a note. */
     static final Field MARK = new Field(Copies.noteOf("@written"), Kind.MULTI_VALUE);
 
-    /** Adds an empty field after a write, if the document has no field. */
-    void ensureIn(Document root) {
-        if (!root.isVacant()) {
-            return;
+    /** Lets the edits of a write add an empty field if they leave none, or if concurrent writes could each remove some of the rest. */
+    void ensureIn(Document root, List<Runnable> edits) {
+        long before = removableIn(root);
+        root.addAfterUpdates(edits, 0, () -> {
+            if (removableIn(root) > 1) {
+                addLastingField(root);
+            }
+        });
+        edits.add(() -> {
+            long after = removableIn(root);
+            if (root.isVacant() || (after > 0 && after < before)) {
+                addLastingField(root);
+            }
+        });
+    }
+
+    /* Returns the number of stored components, or 0 if the document has a field that no write removes. */
+    private long removableIn(Document root) {
+        if (hasLastingField(root)
+                || firstRegisterIn(root) != null
+                || root.field(MARK).isPresent()) {
+            return 0;
         }
+        return policy.components().stream()
+                .filter(component -> isIn(component, root))
+                .count();
+    }
+
+    private void addLastingField(Document root) {
         policy.components().stream()
-                .filter(Component::mayHaveEmptyField)
+                .filter(component ->
+                        component.mayHaveEmptyField() && component.field().kind() != Kind.MULTI_VALUE)
                 .findFirst()
                 .ifPresentOrElse(component -> touch(component, root), () -> root.updateField(MARK, empty -> {}));
     }
 
     /** Returns whether the register of a component has to stay when the write of a record clears it. */
-    boolean dependsOn(Component component, Document root, Object record) {
-        return component.equals(firstRegisterIn(root))
-                && !hasLastingField(root)
-                && Contents.areSame(policy.absent(1), record);
+    boolean dependsOn(Component component, Document root) {
+        return component.equals(firstRegisterIn(root)) && !hasLastingField(root);
     }
 
     private boolean hasLastingField(Document root) {

@@ -115,7 +115,7 @@ public final class ProtectedItems {
     }
 
     private static boolean isHidden(Policy<?> policy, List<Document> documents) {
-        return ProtectedValue.orFault(() -> policy.readOrRefusal(documents, 1)) instanceof Refused;
+        return ProtectedValue.orFault(() -> policy.readPart(documents, 1)) instanceof Refused;
     }
 
     private static boolean inMap(MapForm map, List<String> names, ComparedPlace place) {

@@ -51,6 +51,30 @@ final class RecordReader {
         return isUsable ? kept.record : build(documents, depth, kept, Set.of()).record;
     }
 
+    /** Like {@link #read}, for a record that may be absent. What a removal has left of it is refused too. */
+    Object readPart(List<Document> documents, int depth) {
+        Object read = read(documents, depth);
+        if (read instanceof Refused || !isRemainder(documents)) {
+            return read;
+        }
+        return refused(
+                policy.components().stream()
+                        .map(component -> component.get(read))
+                        .toArray(),
+                null,
+                null,
+                documents);
+    }
+
+    private static boolean isRemainder(List<Document> documents) {
+        for (Document document : documents) {
+            if (!document.isRemainder()) {
+                return false;
+            }
+        }
+        return !documents.isEmpty();
+    }
+
     private Built build(List<Document> documents, int depth, @Nullable Built earlier, Set<Field> changed) {
         List<Component> components = policy.components();
         Set<String> changedNames = KeptReads.namesOf(changed);
@@ -85,10 +109,7 @@ final class RecordReader {
         for (Object argument : arguments) {
             if (argument instanceof Refused inner) {
                 return refused(
-                        values,
-                        inner.reason().getMessage(),
-                        Objects.requireNonNull(inner.reason().getCause()),
-                        documents);
+                        values, inner.reason().getMessage(), inner.reason().getCause(), documents);
             }
         }
         try {
@@ -105,7 +126,7 @@ final class RecordReader {
     }
 
     private Refused refused(
-            @Nullable Object[] values, @Nullable String message, Throwable cause, List<Document> documents) {
+            @Nullable Object[] values, @Nullable String message, @Nullable Throwable cause, List<Document> documents) {
         List<@Nullable Object> content = Arrays.asList(values);
         BitSet lacking = new BitSet();
         BitSet stored = new BitSet();
@@ -116,7 +137,7 @@ final class RecordReader {
         if (!documents.stream().allMatch(Document::isVacant)) {
             new Advice(policy.type(), policy.type().getName()).onRefusal();
         }
-        boolean isRemainder = new RemovalMarks(policy).areIn(documents, content);
+        boolean isRemainder = isRemainder(documents) || new RemovalMarks(policy).areIn(documents, content);
         String reason = isRemainder ? RefusalMessage.ofRemainder(policy) : message;
         return new Refused(content, lacking, stored, new IllegalStateException(reason, cause), isRemainder);
     }

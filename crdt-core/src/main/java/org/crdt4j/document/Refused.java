@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a document holds in the place of a record whose constructor refuses it, or refuses a nested record that cannot be absent. It cannot be
- * returned to the application, so it is hidden wherever a record may be absent. A new record can be compared with it.
+ * What a document holds in the place of a record whose constructor refuses it, or refuses a nested record that cannot be absent, or of
+ * which a removal has left only a part. It cannot be returned to the application, so it is hidden wherever a record may be absent. A new record can be compared with it.
  *
  * @param content the values of the components
  * @param lacking the positions of the registers that have neither a default nor a value that this version can read
  * @param stored the positions of the components that have a field with content
  * @param reason the exception for a caller that wants the record
- * @param isRemainder whether it is known to be what a removal has left beside a concurrent edit, see {@link RemovalMarks}
+ * @param isRemainder whether it is known to be what a removal has left beside a concurrent edit, see {@link OptionalRecord} and {@link RemovalMarks}
  */
 record Refused(
         List<@Nullable Object> content,

@@ -9,7 +9,8 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.internal.Contents;
 
 /**
- * Recognises what the removal of a record leaves beside a concurrent edit, if the constructor refuses it.
+ * Recognises what the deletion of a document leaves of its outermost record beside a concurrent edit, if the constructor refuses it. That
+ * record has no field of its own, so it lacks the mark of an {@link OptionalRecord}.
  *
  * <p>Only the edited fields are left then, and an instance that is older than some components of its class lacks fields too. To tell these
  * apart, an edit also touches one unchanged field that the constructor needs. That field outlasts a concurrent removal as an empty field,
@@ -30,17 +31,14 @@ record RemovalMarks(Policy<?> policy) {
      *
      * @param first the index of the first of its edits
      */
-    void add(Document root, List<List<String>> paths, Object before, Object after, List<Runnable> edits, int first) {
-        if (Place.documentsAt(root, paths).stream().anyMatch(StoredItems::isItem)) {
-            return; // an item has a mark of its own
-        }
+    void add(Document root, Object before, Object after, List<Runnable> edits, int first) {
         List<Candidate> candidates = new ArrayList<>();
         for (Component component : policy.components()) {
             if (!component.lacksDefault() || !Contents.areSame(component.get(before), component.get(after))) {
                 continue;
             }
             Kind kind = component.field().kind();
-            List<Place> places = Place.all(root, paths, component.storedNames());
+            List<Place> places = Place.all(root, List.of(List.of()), component.storedNames());
             Optional<Place> stored =
                     places.stream().filter(place -> place.has(kind)).findFirst();
             boolean isWrittenNow = stored.isEmpty() && component.mayBeDefault(component.get(after));

@@ -102,12 +102,23 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
     }
 
     /**
-     * An edit that is held back leaves the dot of an existing key alone. Each change below a key replaces that dot, so all later changes of a
-     * document would otherwise refer to an edit of only one of its fields.
+     * An edit that is held back leaves the dot of an existing key alone. A change below a key may replace that dot, so all later changes of a
+     * child would otherwise refer to an edit of only one of its parts.
+     *
+     * <p>An edit of a nested document has no dot for its key. It gets one if it is to be read alone, or if it brings initial content with it.
      */
     @Override
     public KeyStore<S> reissued(Versions<KeyStore<S>> at, Reissuing edit) {
         S content = edit.of(child, at.map(KeyStore::child));
+        if (alive.isEmpty() && at.present().isEmpty() && edit.hasNew(child)) {
+            if (edit.purpose() == Reissuing.Purpose.SET_ASIDE) {
+                return new KeyStore<>(DotSet.of(edit.addUnnamed()), content);
+            } else if (edit.hasDefaults(at.before().alive)) {
+                DotSet initial = at.after().alive;
+                return new KeyStore<>(
+                        edit.withDefaults(initial, new Versions<>(DotSet.empty(), DotSet.empty(), initial)), content);
+            }
+        }
         if (edit.purpose() != Reissuing.Purpose.HOLD_BACK || alive.isEmpty()) {
             return new KeyStore<>(alive.reissued(at.map(KeyStore::alive), edit), content);
         }

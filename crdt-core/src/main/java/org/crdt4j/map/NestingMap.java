@@ -168,6 +168,16 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return hasKey(key) ? mutate(key, mutators, false) : nothing();
     }
 
+    /**
+     * Changes a child without a dot for its key. After a concurrent removal, only the new content keeps the key present.
+     *
+     * @throws IllegalStateException as {@link #updateKey} does
+     */
+    @InternalApi
+    protected final Causal<DotMap<K, KeyStore<S>>> editKey(K key, Consumer<? super T> mutators) {
+        return mutate(key, mutators, false);
+    }
+
     private Causal<DotMap<K, KeyStore<S>>> nothing() {
         return new Causal<>(DotMap.empty(), CausalContext.empty());
     }
@@ -395,9 +405,19 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         Optional<C> inside = old == now
                 ? Optional.empty()
                 : Optional.ofNullable(child(key, now).change(old, now));
-        if (was != is || inside.isPresent()) {
+        boolean hasOtherStatus = before != null
+                && after != null
+                && before.alive().isEmpty() != after.alive().isEmpty()
+                && reportsDots(key, now);
+        if (was != is || inside.isPresent() || hasOtherStatus) {
             changes.put(key, was, is, inside);
         }
+    }
+
+    /** Returns whether a key with some child is reported as updated when it loses its last dot or gets its first. By default it is not. */
+    @InternalApi
+    protected boolean reportsDots(K key, S child) {
+        return false;
     }
 
     private @Nullable R reportOrNull(@Nullable MapChange<K, Optional<C>> change) {

@@ -33,6 +33,8 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.Field;
+import org.crdt4j.document.Kind;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.flag.GrowOnlyFlag;
@@ -235,7 +237,9 @@ final class GoldenBytesTest {
                     document.at("x").assign("text");
                     document.at("x").increment(replica == ALICE ? 3 : -4);
                     document.at("d", "m").assignMultiValue(replica == ALICE);
-                    document.at("d", "s").add("e");
+                    document.updateField(
+                            new Field("d", Kind.DOCUMENT),
+                            nested -> ((Document) nested).at("s").add("e"));
                     document.at("f").enable();
                     document.at("gone").add("y");
                     document.at("gone").remove();

@@ -40,8 +40,8 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /**
- * The laws of {@link Document}: a field is present as long as a change of it, or below it, remains that no later change or remove of it has
- * seen, or as it has content; its value is that of its kind, and a remove empties it.
+ * The laws of {@link Document}: a field is present as long as a change of it remains that no later change or remove of it has seen, or as it
+ * has content. For a nested document, only a change that has added it counts. The value of a field is that of its kind, and a remove empties it.
  */
 public final class DocumentLawsTest {
 
@@ -210,6 +210,13 @@ public final class DocumentLawsTest {
     }
 
     private static boolean isChanged(Path field, History<Op> history) {
+        if (field.kind() == Kind.DOCUMENT) {
+            return !history.whole()
+                    .survivors((event, seen) -> event.operation().removes(field)
+                            ? List.of()
+                            : seen.isEmpty() && event.operation().changes(field) ? List.of(event) : seen)
+                    .isEmpty();
+        }
         return history
                 .whole()
                 .remaining((later, earlier) ->
@@ -294,7 +301,7 @@ public final class DocumentLawsTest {
             expect(change, flat.containsKey(path), false);
             flat.put(path, inside(path, empty(path), inside));
         });
-        expect(change, change.updated().values().stream().allMatch(Optional::isPresent), true);
+        change.updated().forEach((path, inside) -> expect(change, inside.isEmpty(), path.kind() == Kind.DOCUMENT));
         return nested(List.of(), flat);
     }
 

@@ -177,9 +177,20 @@ class DocumentRecordTest {
     void nullIsAnAbsentField_whereNullIsTheDefault() {
         assertEquals(new Nullable1(null, null), dublin.read(Nullable1.class));
         dublin.write(new Nullable1("Annie", 7));
+        dublin.write(new Nullable1("Annie", null));
+        assertEquals(new Nullable1("Annie", null), dublin.read(Nullable1.class));
+        assertEquals(Set.of(new Field("nick", Kind.REGISTER)), dublin.keys());
+
         dublin.write(new Nullable1(null, 7));
         assertEquals(new Nullable1(null, 7), dublin.read(Nullable1.class));
-        assertEquals(Set.of(new Field("age", Kind.REGISTER)), dublin.keys());
+        assertEquals(
+                Map.of(
+                        new Field("nick", Kind.REGISTER),
+                        Optional.empty(),
+                        new Field("age", Kind.REGISTER),
+                        Optional.of(7)),
+                dublin.value(),
+                "the first register stays, in case another replica clears the rest");
     }
 
     @Test
@@ -231,6 +242,8 @@ class DocumentRecordTest {
         dublin.write(nothing);
         madrid.at("home", "street").assign("Quay");
         exchange();
+        assertEquals(nothing, dublin.read(Options.class));
+        dublin.at("home", "street").assign("Quay");
         assertEquals(
                 new Options(Optional.empty(), Optional.of(new Address("Quay", "")), Optional.empty()),
                 dublin.read(Options.class));

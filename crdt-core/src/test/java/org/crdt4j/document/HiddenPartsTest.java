@@ -69,7 +69,7 @@ final class HiddenPartsTest extends TwoWriters {
     }
 
     @Test
-    void remainderOfAnEditByPath_isHidden_andKeptUntilItIsRemovedByPath() {
+    void remainderOfAnEditByPath_isHidden_andANewRecordTakesItsPlace() {
         bothHave(Hotel.of("Inn", new Stay("Ann", 1, 9)));
         ann.write(Hotel.without("Inn"));
         bob.update(it -> List.of(ROOM, SUITE, WAITING)
@@ -78,11 +78,6 @@ final class HiddenPartsTest extends TwoWriters {
         assertAgreeOn(Hotel.without("Inn"));
 
         Hotel later = Hotel.of("Inn", new Stay("Ann", 0, 0));
-        assertThrows(IllegalStateException.class, () -> ann.write(later));
-        ann.update(it -> {
-            it.at("rooms", "1").remove();
-            it.at("suite").remove();
-        });
         ann.write(later);
         assertAgreeOn(later);
     }
@@ -200,11 +195,11 @@ final class HiddenPartsTest extends TwoWriters {
     }
 
     @Test
-    void remainderThatItsConstructorAccepts_isShown_andAVersionWithFewerComponentsReplacesIt() {
+    void remainderThatItsConstructorAccepts_isHidden_andAVersionWithFewerComponentsReplacesIt() {
         bothHave(Menu.of(new Dish("Soup", 5)));
         ann.write(new Menu(Map.of(), Optional.empty()));
         bob.write(Menu.of(new Dish("Stew", 5)));
-        assertAgreeOn(Menu.of(new Dish("Stew", 0)));
+        assertAgreeOn(new Menu(Map.of(), Optional.empty()));
 
         ann.write(EarlierMenu.of("Pie"));
         assertAgreeOn(Menu.of(new Dish("Pie", 0)));

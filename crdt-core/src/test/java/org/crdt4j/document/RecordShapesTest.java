@@ -64,6 +64,13 @@ final class RecordShapesTest {
     record Node(
             String id, Optional<Line> line, @MergeById("id") List<Node> children) {}
 
+    record Box(
+            String label, int width, @MergeAs(Kind.COUNTER) int count, Set<String> tags) {}
+
+    record Lenient(Optional<Box> box, @MergeByKey Map<String, Box> boxes) {}
+
+    record Nullables(String first, String second) {}
+
     record Chain(int weight, Optional<Chain> next) {}
 
     record Alike(int id, String name) {
@@ -115,6 +122,8 @@ final class RecordShapesTest {
                 Kinds.class,
                 Maps.class,
                 Node.class,
+                Lenient.class,
+                Nullables.class,
                 Chain.class,
                 Alikes.class,
                 Generic.class,

@@ -14,6 +14,8 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A write stores the values that equal their defaults too. */
 final class WrittenDefaultsTest extends TwoWriters {
@@ -89,6 +91,34 @@ final class WrittenDefaultsTest extends TwoWriters {
         exchange();
 
         assertEquals(Optional.of(blank), ann.find(Contact.class));
+    }
+
+    @Test
+    void writesThatClearDifferentFields_leaveTheRecord() {
+        bothHave(new Contact(Optional.empty(), "112", "a@example.org"));
+        ann.write(new Contact(Optional.empty(), null, "a@example.org"));
+        bob.write(new Contact(Optional.empty(), "112", null));
+        exchange();
+
+        assertEquals(Optional.of(new Contact(Optional.empty(), null, null)), ann.find(Contact.class));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writesThatRemoveDifferentRecords_leaveTheRecord(boolean areAddedConcurrently) {
+        record Sounds(Optional<Sound> ring, Optional<Sound> alarm) {}
+        Optional<Sound> loud = Optional.of(new Sound(9));
+        Sounds ring = new Sounds(loud, Optional.empty());
+        Sounds alarm = new Sounds(Optional.empty(), loud);
+        if (areAddedConcurrently) {
+            bob.write(alarm);
+        }
+        bothHave(areAddedConcurrently ? ring : new Sounds(loud, loud));
+        ann.write(alarm);
+        bob.write(ring);
+        exchange();
+
+        assertEquals(Optional.of(new Sounds(Optional.empty(), Optional.empty())), ann.find(Sounds.class));
     }
 
     @Test

@@ -16,11 +16,6 @@ class HistoryBesideAReleaseTest {
         released.receive(today.messages());
     }
 
-    /* Today's version stores a written false, which the release leaves out. That is the only difference between their writes. */
-    private static String withoutFalse(String plain) {
-        return plain.replaceFirst("active=false(, )?", "");
-    }
-
     private void assertSame(AnyJobs expected, AnyJobs actual, String document) {
         assertEquals(expected.record(document), actual.record(document), document);
         assertEquals(expected.locationByPath(document), actual.locationByPath(document), document);
@@ -52,7 +47,11 @@ class HistoryBesideAReleaseTest {
                 assertSame(notUpgraded, today, document);
                 assertSame(notUpgraded, released, document);
                 assertEquals(released.plain(document), today.plain(document), document);
-                assertEquals(withoutFalse(notUpgraded.plain(document)), withoutFalse(today.plain(document)), document);
+                String expected = notUpgraded.plain(document);
+                if (first != second && !expected.contains("active=")) {
+                    expected = "{active=false, " + expected.substring(1); // the release leaves out a written false
+                }
+                assertEquals(expected, today.plain(document), document);
             }
         }
     }

@@ -204,7 +204,7 @@ public final class Restoring {
         for (Field field : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.field(field).orElseThrow();
             if (!Contents.areSame(document.field(field).map(Crdt::value), Optional.of(then.value()))) {
-                document.updateField(field, child -> restore(child, then));
+                document.restoreField(field, earlier, child -> restore(child, then));
             }
         }
     }

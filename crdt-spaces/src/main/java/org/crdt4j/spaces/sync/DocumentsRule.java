@@ -64,7 +64,11 @@ final class DocumentsRule<U> implements UploadRule<U> {
         try {
             objects.document(name)
                     .read((Document document) -> document.hiddenParts(Policy.ofAny(type)))
-                    .forEach((path, refusal) -> faults.put(path.names(), reasonOf(refusal)));
+                    .forEach((path, refusal) -> {
+                        if (refusal.getCause() != null) { // without a cause, the constructor accepts the part
+                            faults.put(path.names(), reasonOf(refusal));
+                        }
+                    });
             Optional<?> unused = objects.document(name)
                     .read(document -> document.isVacant() ? Optional.empty() : Optional.of(document.readAny(type)));
         } catch (RuntimeException unreadable) { // the constructor of the record may throw anything

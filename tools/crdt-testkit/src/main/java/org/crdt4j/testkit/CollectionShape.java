@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.crdt4j.internal.CollectionConverter;
 import org.crdt4j.internal.RecordPart;
+import org.crdt4j.testkit.RecordEdit.Effect;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,15 +69,15 @@ record CollectionShape(
         if (added != null && !entries.containsKey(added.getKey())) {
             String text = "gets " + Shape.textOf(added.getValue())
                     + (keys == null ? "" : " at " + Shape.textOf(added.getKey()));
-            edits.add(edit(text, false, all -> all.putIfAbsent(added.getKey(), added.getValue()) == null)
+            edits.add(edit(text, Effect.CHANGES, all -> all.putIfAbsent(added.getKey(), added.getValue()) == null)
                     .at(added.getKey()));
         }
         entries.forEach((key, element) -> {
             String name = String.valueOf(keys == null && id == null ? Shape.textOf(element) : key);
-            edits.add(
-                    edit("loses " + name, true, all -> all.remove(key) != null).at(key));
+            edits.add(edit("loses " + name, Effect.ofRemoving(element), all -> all.remove(key) != null)
+                    .at(key));
             if (keys == null && !isSet()) {
-                edits.add(edit("has " + name + " moved to its end", false, all -> moveToEnd(all, key)));
+                edits.add(edit("has " + name + " moved to its end", Effect.CHANGES, all -> moveToEnd(all, key)));
             }
             for (RecordEdit inner : isSet() ? List.<RecordEdit>of() : elements.editsOf(element, random, depth + 1)) {
                 RecordEdit edit = inner.within(key, name, (all, change) -> with(all, key, change));
@@ -91,8 +92,8 @@ record CollectionShape(
         return element != null && entries.put(key, element) == null;
     }
 
-    private RecordEdit edit(String text, boolean isRemoval, Predicate<Map<Object, Object>> change) {
-        return RecordEdit.of(text, isRemoval, value -> changed(value, change));
+    private RecordEdit edit(String text, Effect effect, Predicate<Map<Object, Object>> change) {
+        return RecordEdit.of(text, effect, value -> changed(value, change));
     }
 
     private Object with(@Nullable Object value, Object key, RecordEdit.Change change) {

@@ -106,7 +106,20 @@ record RecordCase(Object start, List<RecordEdit> edits) {
         if (!hidden.isEmpty() && (areIndependent || edits.stream().noneMatch(RecordEdit::isRemoval))) {
             throw refused(hidden);
         }
+        if (!areIndependent
+                && (edits.get(0).removesRecordOf(edits.get(1)) || edits.get(1).removesRecordOf(edits.get(0)))) {
+            List<Object> alone = edits.stream()
+                    .flatMap(edit -> inTurn(List.of(edit)).stream())
+                    .toList();
+            if (!alone.contains(found)) {
+                throw new LawViolation(
+                        "WholeOrAbsent", "a record that is removed beside an edit is whole or absent", alone, found);
+            }
+        }
         if (areIndependent) {
+            if (!replica.document("record").exists()) {
+                throw new LawViolation("KeepsBothEdits", "concurrent edits do not delete the document", found, null);
+            }
             List<RecordEdit> reversed = new ArrayList<>(edits);
             Collections.reverse(reversed);
             List<Object> expected = new ArrayList<>();

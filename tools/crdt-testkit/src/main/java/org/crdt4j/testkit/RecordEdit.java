@@ -4,6 +4,7 @@ package org.crdt4j.testkit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +12,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param field leads to the part that merges by itself, through names of components, keys, ids and elements
  * @param text says what it does
- * @param isRemoval whether it removes that part
+ * @param effect what it does to that part
  * @param change returns the changed record, or throws {@link Unfit}
  */
-record RecordEdit(List<Object> field, String text, boolean isRemoval, Change change) {
+record RecordEdit(List<Object> field, String text, Effect effect, Change change) {
+
+    /** What an edit does to its part. */
+    enum Effect {
+        CHANGES,
+        REMOVES,
+        REMOVES_RECORD;
+
+        static Effect ofRemoving(@Nullable Object part) {
+            return part != null && RecordType.describes(part.getClass()) ? REMOVES_RECORD : REMOVES;
+        }
+    }
 
     /** Changes a value. */
     interface Change {
@@ -37,25 +49,25 @@ record RecordEdit(List<Object> field, String text, boolean isRemoval, Change cha
     }
 
     /** Returns an edit of a value as a whole. */
-    static RecordEdit of(String text, boolean isRemoval, Change change) {
-        return new RecordEdit(List.of(), " " + text, isRemoval, change);
+    static RecordEdit of(String text, Effect effect, Change change) {
+        return new RecordEdit(List.of(), " " + text, effect, change);
     }
 
     /** Returns this edit as one of the enclosing value, given the step to the edited part and a way to change it. */
     RecordEdit within(Object step, String name, Enclosing enclosing) {
-        return new RecordEdit(field, "/" + name + text, isRemoval, value -> enclosing.apply(value, change)).at(step);
+        return new RecordEdit(field, "/" + name + text, effect, value -> enclosing.apply(value, change)).at(step);
     }
 
     /** Returns this edit as one that concerns only a part of the value. */
     RecordEdit at(Object step) {
         List<Object> longer = new ArrayList<>(field);
         longer.add(0, step);
-        return new RecordEdit(longer, text, isRemoval, change);
+        return new RecordEdit(longer, text, effect, change);
     }
 
     /** Returns this edit as one of a value whose parts are not meant to merge. */
     RecordEdit whole() {
-        return new RecordEdit(List.of(), text, false, change);
+        return new RecordEdit(List.of(), text, Effect.CHANGES, change);
     }
 
     /** Returns the number of steps that the fields of two edits share. */
@@ -66,6 +78,15 @@ record RecordEdit(List<Object> field, String text, boolean isRemoval, Change cha
             steps++;
         }
         return steps;
+    }
+
+    boolean isRemoval() {
+        return effect != Effect.CHANGES;
+    }
+
+    /** Returns whether this removes a record of which another edit changes a part. */
+    boolean removesRecordOf(RecordEdit other) {
+        return effect == Effect.REMOVES_RECORD && sharedSteps(other) == field.size();
     }
 
     boolean isIndependentOf(RecordEdit other) {

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.crdt4j.document.PlainValues;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.testkit.RecordEdit.Effect;
 import org.jspecify.annotations.Nullable;
 
 /** Makes random values of one type in a record, and random edits of them. */
@@ -49,7 +50,8 @@ interface Shape {
         @Override
         public List<RecordEdit> editsOf(@Nullable Object value, Random random, int depth) {
             Object next = random(random, depth);
-            return List.of(RecordEdit.of("becomes " + textOf(next), next == null, any -> next));
+            return List.of(RecordEdit.of(
+                    "becomes " + textOf(next), next == null ? Effect.REMOVES : Effect.CHANGES, any -> next));
         }
     }
 
@@ -81,9 +83,10 @@ interface Shape {
             if (present == null) {
                 return new Single(any -> random(any, depth)).editsOf(value, random, depth);
             }
-            List<RecordEdit> edits = new ArrayList<>(List.of(RecordEdit.of("is removed", true, any -> wrapped(null))));
+            List<RecordEdit> edits = new ArrayList<>(
+                    List.of(RecordEdit.of("is removed", Effect.ofRemoving(present), any -> wrapped(null))));
             for (RecordEdit edit : content.editsOf(present, random, depth + 1)) {
-                edits.add(new RecordEdit(edit.field(), edit.text(), edit.isRemoval(), old -> changed(old, edit)));
+                edits.add(new RecordEdit(edit.field(), edit.text(), edit.effect(), old -> changed(old, edit)));
             }
             return edits;
         }
