@@ -44,10 +44,10 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
                         ? Kind.SET
                         : singleKindOf(ValueForm.rawClass(content), advice.owner()));
         FieldForm form = formOf(kind, kind == Kind.REGISTER || kind == Kind.DOCUMENT ? content : whole);
-        if (kind != Kind.DOCUMENT || !(content instanceof TypeArgument)) {
+        if ((kind != Kind.DOCUMENT && kind != Kind.SET) || !(content instanceof TypeArgument)) {
             return form;
         }
-        /* Releases up to 0.4.0 could store the argument only if it was registered. */
+        /* Releases up to 0.4.0 could store a record as the argument only if it was registered. */
         boolean staysRegister =
                 merging.kind() == null && changes.isRegistered(form.form().type());
         return new FieldForm(

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that may have been stored as a register: that of a map with {@link MergeByKey#valuesAs}, or a record that is a
+ * A value that may have been stored as a register: that of a map with {@link MergeByKey#valuesAs}, or a record or a set that is a
  * {@link TypeArgument}. A value that was stored as a register stays one: if a write converted it, two replicas could do that at the same time and double its content.
  *
  * @param declared the form of new values
@@ -45,6 +45,9 @@ record FormerRegister(FieldForm declared, FieldForm register, boolean staysRegis
             register.compare(places, before, after, edits);
         }
         if (!isRegister) {
+            if (before == null && declared.kind() == Kind.SET) {
+                edits.add(() -> places.get(0).touch(Kind.SET)); // an empty set writes nothing else
+            }
             declared.compare(places, before, after, edits);
         }
     }

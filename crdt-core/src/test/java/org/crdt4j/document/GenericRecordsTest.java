@@ -103,6 +103,33 @@ final class GenericRecordsTest extends TwoWriters {
         assertTrue(log.get(0).contains("@MergeAs(Kind.DOCUMENT)"), log::toString);
     }
 
+    record WholeTags(Slot<Set<String>> slot) {}
+
+    record SetSlot<V>(int id, @MergeAs(Kind.SET) @Nullable V content) {}
+
+    record Tags(SetSlot<Set<String>> slot) {
+        static Tags of(String... tags) {
+            return new Tags(new SetSlot<>(1, Set.of(tags)));
+        }
+    }
+
+    @Test
+    void setThatIsDeclaredLater_isStillRead_andMergesOnceItIsWrittenAgain() {
+        bothHave(new WholeTags(new Slot<>(1, Set.of("tea"))));
+        assertAgreeOn(Tags.of("tea"));
+        ann.write(Tags.of("tea", "milk"));
+        assertAgreeOn(new WholeTags(new Slot<>(1, Set.of("tea", "milk"))));
+
+        Tags none = new Tags(new SetSlot<>(1, null));
+        ann.write(none);
+        assertAgreeOn(none);
+        ann.write(Tags.of());
+        assertAgreeOn(Tags.of());
+        ann.write(Tags.of("rice"));
+        bob.write(Tags.of("salt"));
+        assertAgreeOn(Tags.of("rice", "salt"));
+    }
+
     record Page<V>(@MergeById("id") List<V> items) {}
 
     record Slots(@MergeById("id") List<Slot<Box>> all) {}
