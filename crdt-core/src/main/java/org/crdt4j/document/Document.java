@@ -434,6 +434,21 @@ public final class Document
         }
     }
 
+    /** Returns whether the same nested documents are remainders of a removal as in a document with the same value. */
+    @InternalApi
+    public boolean hasRemaindersOf(Document other) {
+        return keys().stream().allMatch(field -> hasRemaindersOf(other, field));
+    }
+
+    /** Like the other form, for one field that both documents have. */
+    @InternalApi
+    public boolean hasRemaindersOf(Document other, Field field) {
+        return field.kind() != Kind.DOCUMENT
+                || (hasDot(field) == other.hasDot(field)
+                        && ((Document) field(field).orElseThrow())
+                                .hasRemaindersOf((Document) other.field(field).orElseThrow()));
+    }
+
     /* callers pass the kind that belongs to the type they expect */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <T> T cast(Object live) {

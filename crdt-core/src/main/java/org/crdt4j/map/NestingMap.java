@@ -154,7 +154,7 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
      * changes of the child are lost
      */
     protected final Causal<DotMap<K, KeyStore<S>>> updateKey(K key, Consumer<? super T> mutators) {
-        return mutate(key, mutators, true);
+        return mutate(key, mutators, Mutation.UPDATE);
     }
 
     /**
@@ -165,24 +165,31 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
      * @throws IllegalStateException as {@link #updateKey} does
      */
     protected final Causal<DotMap<K, KeyStore<S>>> reduceKey(K key, Consumer<? super T> mutators) {
-        return hasKey(key) ? mutate(key, mutators, false) : nothing();
+        return hasKey(key) ? mutate(key, mutators, Mutation.REDUCTION) : nothing();
     }
 
     /**
-     * Changes a child without a dot for its key. After a concurrent removal, only the new content keeps the key present.
+     * Changes a child without a dot for its key. After a concurrent removal, only the new content keeps the key present. It takes as many
+     * event numbers as an update, because these numbers decide ties and programs can see them.
      *
      * @throws IllegalStateException as {@link #updateKey} does
      */
     @InternalApi
     protected final Causal<DotMap<K, KeyStore<S>>> editKey(K key, Consumer<? super T> mutators) {
-        return mutate(key, mutators, false);
+        return mutate(key, mutators, Mutation.EDIT);
+    }
+
+    private enum Mutation {
+        UPDATE,
+        EDIT,
+        REDUCTION
     }
 
     private Causal<DotMap<K, KeyStore<S>>> nothing() {
         return new Causal<>(DotMap.empty(), CausalContext.empty());
     }
 
-    private Causal<DotMap<K, KeyStore<S>>> mutate(K key, Consumer<? super T> mutators, boolean keeps) {
+    private Causal<DotMap<K, KeyStore<S>>> mutate(K key, Consumer<? super T> mutators, Mutation mutation) {
         Objects.requireNonNull(key, "key");
         KeyStore<S> before = store().get(key);
         DotSet aliveBefore = before == null ? DotSet.empty() : before.alive();
@@ -199,18 +206,20 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         } finally {
             update.rollBack(); // nothing is left to roll back after a success
         }
-        if (!keeps && childDelta.isBottom()) {
+        if (mutation != Mutation.UPDATE && childDelta.isBottom()) {
             return nothing();
         }
         MutableCausalContext context = new MutableCausalContext();
         DotSet fresh = DotSet.empty();
         DotSet alive = aliveBefore;
-        if (keeps) {
+        if (mutation != Mutation.REDUCTION) {
             Dot dot = replicaContext().nextDot();
-            fresh = DotSet.of(dot.replica(), dot.counter());
-            alive = keepsDotsOfOthers(key) ? replacingOwn(aliveBefore, dot) : fresh;
-            addReplaced(aliveBefore, alive, context);
             context.add(dot.replica(), dot.counter());
+            if (mutation == Mutation.UPDATE) {
+                fresh = DotSet.of(dot.replica(), dot.counter());
+                alive = keepsDotsOfOthers(key) ? replacingOwn(aliveBefore, dot) : fresh;
+                addReplaced(aliveBefore, alive, context);
+            }
         }
         context.addAll(childDelta.context());
         KeyStore<S> after = new KeyStore<>(alive, storeOf(updated));
@@ -375,7 +384,7 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     @InternalApi
     @Override
     public final void mend(Predicate<Dot> isOwn) {
-        keysToMend().forEach(key -> mutate(key, child -> child.mend(isOwn), false));
+        keysToMend().forEach(key -> mutate(key, child -> child.mend(isOwn), Mutation.REDUCTION));
     }
 
     private List<K> keysToMend() {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -127,6 +128,28 @@ final class RemovedRecordsTest extends TwoWriters {
         bob.write(new House(Optional.of(new Cellar("north", NAILS, "dry and cold"))));
 
         assertAgreeOn(new House(Optional.empty()));
+    }
+
+    @Test
+    void restore_showsAndHidesARecordWhoseFieldsAreTheSame() {
+        bothHave(Labels.of("nails"));
+        ann.write(new Labels(Map.of(), Optional.empty()));
+        bob.update(it -> it.at("spare", "label").assign("pins"));
+        bob.update(it -> it.at("boxes", "a", "label").assign("pins"));
+        Replica whole = copyOf(madrid);
+        assertAgreeOn(EMPTY);
+        Replica removed = copyOf(madrid);
+
+        ReplicaLog.of(dublin).restore(whole, any -> true);
+        assertAgreeOn(Labels.of("pins"));
+        ReplicaLog.of(dublin).restore(removed, any -> true);
+        assertAgreeOn(EMPTY);
+    }
+
+    private static Replica copyOf(Replica replica) {
+        Replica copy = Replica.builder("copy").open();
+        replica.deltasSince(copy.version()).forEach(copy::receive);
+        return copy;
     }
 
     @Test

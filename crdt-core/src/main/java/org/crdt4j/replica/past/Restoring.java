@@ -127,7 +127,8 @@ public final class Restoring {
     public static boolean mayDiffer(Crdt<?, ?> live, Crdt<?, ?> earlier) {
         return (earlier instanceof OperationObject<?, ?, ?, ?> object
                         && object.object() instanceof Restorable.ByOperations<?, ?>)
-                || !Contents.areSame(live.value(), earlier.value());
+                || !Contents.areSame(live.value(), earlier.value())
+                || (live instanceof Document document && !document.hasRemaindersOf((Document) earlier));
     }
 
     private static long distance(BigInteger from, BigInteger to) {
@@ -203,7 +204,8 @@ public final class Restoring {
                 .forEach(field -> document.at(field.name()).removeOnly(field.kind()));
         for (Field field : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.field(field).orElseThrow();
-            if (!Contents.areSame(document.field(field).map(Crdt::value), Optional.of(then.value()))) {
+            if (!Contents.areSame(document.field(field).map(Crdt::value), Optional.of(then.value()))
+                    || !document.hasRemaindersOf(earlier, field)) {
                 document.restoreField(field, earlier, child -> restore(child, then));
             }
         }
