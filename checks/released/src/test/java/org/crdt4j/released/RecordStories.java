@@ -4,8 +4,11 @@ package org.crdt4j.released;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeByKey;
@@ -45,8 +48,19 @@ public final class RecordStories implements Stories {
 
     record Words(@MergeByKey Map<String, String> words) {}
 
-    private final Replica ann = Replica.builder("ann").id(ReplicaId.of(1)).open();
-    private final Replica bob = Replica.builder("bob").id(ReplicaId.of(2)).open();
+    record Names(@Nullable String first, @Nullable String second) {}
+
+    record Stock(@MergeAs(Kind.COUNTER) int count) {
+        Stock {
+            count = Math.max(0, count);
+        }
+    }
+
+    record Tags(Set<Tag> tags) {}
+
+    private final Codec codec = Codec.builder().register(Tag.class, 100).build();
+    private final Replica ann = Replica.builder("ann").id(ReplicaId.of(1)).codec(codec).open();
+    private final Replica bob = Replica.builder("bob").id(ReplicaId.of(2)).codec(codec).open();
     private final ReplicatedDocument document = ann.document("doc");
 
     @Override
@@ -56,6 +70,10 @@ public final class RecordStories implements Stories {
                 "written default", this::writtenDefault,
                 "record of zeros", this::recordOfZeros,
                 "removal beside an edit of a record", this::removalBesideAnEdit,
+                "concurrent nulls", this::concurrentNulls,
+                "null in the first of two fields", this::nullInTheFirstField,
+                "corrected count", this::correctedCount,
+                "element that is added again", this::elementThatIsAddedAgain,
                 "number in a generic record", this::numberInAGenericRecord,
                 "unusual key in JSON", this::unusualKey);
     }
@@ -77,12 +95,43 @@ public final class RecordStories implements Stories {
     }
 
     private String removalBesideAnEdit() {
-        document.write(new Menu(Map.of("a", new Dish("Soup", 5))));
-        ann.deltasSince(bob.version()).forEach(bob::receive);
-        document.write(new Menu(Map.of()));
-        bob.document("doc").write(new Menu(Map.of("a", new Dish("Stew", 5))));
-        bob.deltasSince(ann.version()).forEach(ann::receive);
+        writeConcurrently(
+                new Menu(Map.of("a", new Dish("Soup", 5))), new Menu(Map.of()), new Menu(Map.of("a", new Dish("Stew", 5))));
         return document.read(Menu.class).dishes().toString();
+    }
+
+    private void writeConcurrently(Record start, Record atAnn, Record atBob) {
+        document.write(start);
+        ann.deltasSince(bob.version()).forEach(bob::receive);
+        document.write(atAnn);
+        bob.document("doc").write(atBob);
+        bob.deltasSince(ann.version()).forEach(ann::receive);
+    }
+
+    private String concurrentNulls() {
+        writeConcurrently(new Names("a", "b"), new Names(null, "b"), new Names("a", null));
+        return String.valueOf(document.exists());
+    }
+
+    private String nullInTheFirstField() {
+        document.write(new Names("a", "b"));
+        document.write(new Names(null, "b"));
+        return new TreeMap<>(document.toMap()).toString();
+    }
+
+    private String correctedCount() {
+        writeConcurrently(new Stock(1), new Stock(0), new Stock(0));
+        document.write(new Stock(5));
+        return String.valueOf(document.read(Stock.class).count());
+    }
+
+    private String elementThatIsAddedAgain() {
+        document.write(new Tags(Set.of(new Tag(1, "old"))));
+        ann.deltasSince(bob.version()).forEach(bob::receive);
+        document.write(new Tags(Set.of()));
+        document.write(new Tags(Set.of(new Tag(1, "new"))));
+        ann.deltasSince(bob.version()).forEach(bob::receive);
+        return bob.document("doc").read(Tags.class).tags().iterator().next().text();
     }
 
     private String numberInAGenericRecord() {

@@ -258,7 +258,36 @@ class DocumentsTest {
     }
 
     @Test
-    fun whatARemovalLeavesBesideAnEditByPathIsAbsentAndKeptUntilItIsRemoved() {
+    fun aWriteReplacesWhatARemovalLeavesBesideAnEditByPath() {
+        dublin.doc.write(Shelf(home = Address("Cork", 1)))
+        dublin.sendTo(madrid)
+        dublin.doc.write(Shelf())
+        madrid.doc.update { it.at("home", "floor").assign(2) }
+        exchange(dublin, madrid)
+        assertEquals(Shelf(), madrid.doc.read<Shelf>())
+
+        madrid.doc.update<Shelf> { it.copy(home = Address("Bray")) }
+        exchange(dublin, madrid)
+        assertEquals(Address("Bray"), dublin.doc.read<Shelf>().home)
+    }
+
+    @Test
+    fun aDataClassWithOnlyDefaultsThatIsRemovedDuringAChangeIsAbsent() {
+        data class Volume(val left: Int = 5, val right: Int = 5)
+
+        data class Player(val name: String, val volume: Volume?)
+
+        dublin.doc.write(Player("hall", Volume(1, 1)))
+        dublin.sendTo(madrid)
+        dublin.doc.write(Player("hall", null))
+        madrid.doc.write(Player("hall", Volume(2, 1)))
+        exchange(dublin, madrid)
+
+        assertEquals(Player("hall", null), madrid.doc.read<Player>())
+    }
+
+    @Test
+    fun aPartThatIsWrittenByPathIsAbsentAndKeptUntilItIsRemoved() {
         madrid.doc.update { it.at("floor").assign(2) }
         assertNull(madrid.doc.find<Address>())
         assertThrows<IllegalStateException> { madrid.doc.write(Address("Bray")) }
