@@ -59,8 +59,10 @@ public final class RecordStories implements Stories {
     record Tags(Set<Tag> tags) {}
 
     private final Codec codec = Codec.builder().register(Tag.class, 100).build();
-    private final Replica ann = Replica.builder("ann").id(ReplicaId.of(1)).codec(codec).open();
-    private final Replica bob = Replica.builder("bob").id(ReplicaId.of(2)).codec(codec).open();
+    private final Replica ann =
+            Replica.builder("ann").id(ReplicaId.of(1)).codec(codec).open();
+    private final Replica bob =
+            Replica.builder("bob").id(ReplicaId.of(2)).codec(codec).open();
     private final ReplicatedDocument document = ann.document("doc");
 
     @Override
@@ -96,7 +98,9 @@ public final class RecordStories implements Stories {
 
     private String removalBesideAnEdit() {
         writeConcurrently(
-                new Menu(Map.of("a", new Dish("Soup", 5))), new Menu(Map.of()), new Menu(Map.of("a", new Dish("Stew", 5))));
+                new Menu(Map.of("a", new Dish("Soup", 5))),
+                new Menu(Map.of()),
+                new Menu(Map.of("a", new Dish("Stew", 5))));
         return document.read(Menu.class).dishes().toString();
     }
 
