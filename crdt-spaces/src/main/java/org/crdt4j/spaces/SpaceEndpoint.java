@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.crdt4j.platform.Clocks;
+import org.crdt4j.spaces.server.EndpointSettings;
 import org.crdt4j.spaces.server.Hub;
-import org.crdt4j.spaces.server.Rules;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
@@ -149,7 +149,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             this.engine = engine;
             this.users = Objects.requireNonNull(users, "users");
             this.access = Objects.requireNonNull(access, "access");
-            maxSpaceBytes = engine.settings.memory();
+            maxSpaceBytes = engine.settings.budget().memory();
         }
 
         /* not toString(), which may have secrets */
@@ -276,7 +276,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         }
 
         private static long ticks(Duration time) {
-            return Math.max(1, time.toMillis() * Rules.TICKS_A_SECOND / 1_000);
+            return Math.max(1, time.toMillis() * EndpointSettings.TICKS_A_SECOND / 1_000);
         }
 
         /**
@@ -288,9 +288,9 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             Function<? super U, String> name = names;
             Function<? super U, ? extends Collection<String>> list = lists;
             List<UploadRule<? super U>> checks = List.copyOf(uploadRules);
-            Rules rules = new Rules(
+            EndpointSettings rules = new EndpointSettings(
                     (token, handshake) -> users.authenticate(token, handshake)
-                            .map(user -> new Rules.User(
+                            .map(user -> new EndpointSettings.User(
                                     Store.checkName(name.apply(user)),
                                     space -> access.apply(user, space),
                                     list == null ? null : () -> list.apply(user),
@@ -303,8 +303,6 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
                     maxSpaces,
                     maxUserConnections,
                     maxWaitingBytes,
-                    Math.max(maxWaitingBytes, engine.settings.memory() / 2),
-                    Runtime.getRuntime().maxMemory() / 8,
                     maxSpaceBytes);
             engine.servesClients = true;
             return new SpaceEndpoint(new Hub(engine.host, rules));

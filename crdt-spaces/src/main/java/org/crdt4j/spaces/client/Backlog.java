@@ -53,7 +53,7 @@ final class Backlog {
         version = loaded.replica().version();
         confirmed = track.cursor.signed().version().join(server);
         dropped = InitialContent.of(loaded.replica()).withdrawnUnsent(confirmed);
-        held = new ArrayList<>(track.client.shelf.inSpace(track.space));
+        held = new ArrayList<>(track.client.setAsideStore.inSpace(track.space));
         held.removeIf(work -> !version.covers(work.end()) || confirmed.covers(work.lastEvent()));
         held.removeAll(held.stream()
                 .filter(work -> work.isDiscarded() && isEmptied(work))
@@ -90,7 +90,12 @@ final class Backlog {
 
     /** Returns the messages of the log, which are read once. */
     List<byte[]> stored() {
-        stored = stored == null ? track.client.spaces.storedMessages(track.space) : stored;
+        if (stored == null) {
+            LoadedSpace latest = track.client.spaces.peek(track.space);
+            stored = latest == null
+                    ? List.of()
+                    : DeviceSpace.of(latest).readLog().changes();
+        }
         return stored;
     }
 

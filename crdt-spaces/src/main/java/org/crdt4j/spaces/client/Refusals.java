@@ -16,7 +16,6 @@ import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.InitialContent;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.queue.Entry;
-import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.SyncReason;
 
@@ -81,7 +80,7 @@ record Refusals(
                 && !named.isEmpty()
                 && HeldBack.explain(track, identities, reason)) {
             /* A later entry of the same work may have removed the value that the server has named. */
-            boolean unused = withBacklog(backlog -> new Step(backlog).take());
+            boolean unused = withBacklog(backlog -> new ReissueStep(backlog).take());
         }
     }
 
@@ -103,7 +102,7 @@ record Refusals(
         } else if (!entries.stream().allMatch(backlog::isOwn)) {
             return Outcome.INSEPARABLE;
         }
-        Step step = new Step(backlog);
+        ReissueStep step = new ReissueStep(backlog);
         if (!entries.isEmpty()) {
             step.holdBack(entries, reason);
         }
@@ -126,7 +125,7 @@ record Refusals(
                 ? Outcome.INSEPARABLE
                 : withBacklog(upload.plan().isAsMade() ? this::setAsideSingly : this::setAsideAll);
         if (outcome == Outcome.INSEPARABLE) { // all unsent changes are set aside, and the space is fetched again
-            track.client.tracks.drop(track, SpaceHost.Cause.ASKED, first);
+            track.client.tracks.drop(track, DropCause.ASKED, first);
             track.receipts.failDropped();
         } else if (outcome == Outcome.NOT_IN_THE_WAY) {
             track.refuse(first);
@@ -193,7 +192,7 @@ record Refusals(
     }
 
     private static Outcome setAside(Backlog backlog, Map<CausalContext, SyncReason> pieces) {
-        Step step = new Step(backlog);
+        ReissueStep step = new ReissueStep(backlog);
         pieces.forEach(step.verdicts::setAside);
         return step.take() ? Outcome.TAKEN : Outcome.INSEPARABLE;
     }

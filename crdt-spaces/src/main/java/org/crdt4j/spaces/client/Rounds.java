@@ -2,7 +2,6 @@
 package org.crdt4j.spaces.client;
 
 import org.crdt4j.replica.ReplicaObjects;
-import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Rounds {
 
     private final Client client;
-    private final Turns turns = new Turns();
+    private final RoundLimiter turns = new RoundLimiter();
 
     Rounds(Client client) {
         this.client = client;
@@ -33,7 +32,8 @@ final class Rounds {
         Round round = track.round;
         boolean needsStore = round != null || track.hasUnsent();
         SyncReason obstacle = needsStore ? client.obstacle() : client.connection.offline();
-        track.publish(obstacle == null && round != null ? round.delay() : obstacle, client.shelf.of(track.space));
+        track.publish(
+                obstacle == null && round != null ? round.delay() : obstacle, client.setAsideStore.of(track.space));
     }
 
     /** Begins the round of a space if one is due. It follows each step of the space's queue. */
@@ -89,9 +89,9 @@ final class Rounds {
         return !track.hasUnsent()
                 && track.receipts.isEmpty()
                 && track.cursor.tag() != Frame.NO_TAG
-                && !client.shelf.awaitsAccess(track.space)
-                && client.shelf.inSpace(track.space).isEmpty()
-                && track.heldBack.reason(client.shelf.of(track.space)) == null;
+                && !client.setAsideStore.awaitsAccess(track.space)
+                && client.setAsideStore.inSpace(track.space).isEmpty()
+                && track.heldBack.reason(client.setAsideStore.of(track.space)) == null;
     }
 
     /**
@@ -164,7 +164,7 @@ final class Rounds {
     }
 
     ReplicaObjects reset(Track track) {
-        ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, Reasons.RESET);
+        ReplicaObjects copy = client.tracks.drop(track, DropCause.ASKED, Reasons.RESET);
         track.receipts.failDropped();
         consider(track);
         return copy;
@@ -172,7 +172,7 @@ final class Rounds {
 
     ReplicaObjects leave(Track track) {
         /* First, so that a use in the meantime counts. Work that awaits access can be sent only if its space is synchronised. */
-        track.isLeft = !client.shelf.awaitsAccess(track.space);
+        track.isLeft = !client.setAsideStore.awaitsAccess(track.space);
         ReplicaObjects copy = client.tracks.delete(track);
         track.receipts.failDropped();
         unwatchIfLeft(track);
