@@ -4,12 +4,14 @@ package org.crdt4j.replica.host;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.crdt4j.annotation.InternalApi;
@@ -106,6 +108,21 @@ public final class SharedLog {
             parts.expiry().resume(DotCover.NONE, lastCommitMillis);
             return true;
         });
+    }
+
+    /**
+     * Records the age of the changes whose writer has ended before it could, so that their time to live does not begin again.
+     *
+     * @param madeBy returns a time by which all changes were made, if it knows one. It is called without the lock, and only if it is needed
+     */
+    public void recordAges(Supplier<OptionalLong> madeBy) {
+        if (lock.reading(parts.expiry()::hasUnrecordedAges)) {
+            madeBy.get()
+                    .ifPresent(millis -> lock.changing(() -> {
+                        parts.expiry().recordAges(millis);
+                        return parts.finishUpdate();
+                    }));
+        }
     }
 
     /** Says that all beyond a version came from an export, so that its leases count from the times of their writes. */

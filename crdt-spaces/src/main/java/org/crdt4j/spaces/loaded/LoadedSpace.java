@@ -204,6 +204,9 @@ public abstract class LoadedSpace extends Cached {
             }
         }
         ReplicaHost.of(replica).log().loaded(read.changes == 0 ? Long.MAX_VALUE : read.lastMillis);
+        if (deadline != null && before == null && hasAllChanges()) { // an earlier copy may add newer changes
+            deadline.afterLoad(context.store, read);
+        }
         expire();
         loaded();
     }
