@@ -4,6 +4,7 @@ package org.crdt4j.causality;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -176,6 +177,13 @@ public final class Reissuing {
         return first;
     }
 
+    /** Adds a new dot that stands for no old one to the context, and returns it. Only for an edit that gets new numbers. */
+    public Dot addUnnamed() {
+        Dot dot = Objects.requireNonNull(events).apply(1);
+        context.add(dot.replica(), dot.counter());
+        return dot;
+    }
+
     /** Adds dots of the present state to the context. That removes them unless the new delta has them too. */
     public void remove(CausalContext dots) {
         removals += dots.isEmpty() ? 0 : 1;
@@ -199,14 +207,24 @@ public final class Reissuing {
                     () -> CausalContext.of(at.present())
                             .minus(source.names.of(CausalContext.of(at.after())))
                             .minus(hasDefaults(at.before()) ? CausalContext.empty() : source.unseen)));
-            if (purpose
-                    == Purpose.HOLD_BACK) { // the first attempt did not have the held-back edits that keep all their
-                // content
+            /* The first attempt did not have the held-back edits that keep all their content. */
+            if (purpose == Purpose.HOLD_BACK) {
                 CausalContext.of(at.present())
-                        .minus(source.names.of(CausalContext.of(at.after())))
+                        .minus(source.names.of(CausalContext.of(at.after()).join(leftAlone(at.before()))))
                         .forEachInterval(this::removeIfHeldBack);
             }
         }
+    }
+
+    /* Returns the writes that the edit has seen and not replaced. If they are gone afterwards, a later edit has removed them. */
+    private CausalContext leftAlone(DotStore<?> before) {
+        MutableCausalContext dots = new MutableCausalContext();
+        before.forEachDot((origin, counter) -> {
+            if (!source.context.covers(origin, counter)) {
+                dots.add(origin, counter);
+            }
+        });
+        return dots.snapshot();
     }
 
     private void removeIfHeldBack(ReplicaId origin, long low, long high) {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Prepares changes for a log that several processes share, and for a server that does not trust their sender. {@code ReplicaLog} calls it.
+ * Prepares changes for a log that several processes share, and for a server that does not trust their sender. The package {@code host} calls it.
  *
  * <ul>
  *   <li>{@code PushJoin} makes one push of several.
  *   <li>{@code Uploads} creates what a client sends: the pushes as they were made, or else those of {@code StatePushes}.
  *   <li>{@code UploadCheck} and {@code ContentCheck} refuse an upload before anything of it is applied.
+ *   <li>{@code UploadDeltas} decodes each delta once, for those checks and for all later steps.
  *   <li>{@code Review} asks a rule about an upload, and finds the changes that it refuses.
  *   <li>{@code ValueSizes} tells whether an upload makes room, so that a full space can take it.
  * </ul>
