@@ -101,10 +101,12 @@ public final class InitialContent {
             Map<String, Message.Push> again = draft(drafts.get(), content, done, isClient);
             pushes.forEach((name, push) -> {
                 Message.Push other = again.get(name);
-                if (other == null
-                        || (isClient
+                boolean differs = other == null
+                        ? !exists(name) // or the object has arrived between the two runs
+                        : isClient
                                 && isContent(other.origin())
-                                && !other.origin().equals(push.origin()))) {
+                                && !other.origin().equals(push.origin());
+                if (differs) {
                     throw new IllegalArgumentException("the initial content of '" + name + "' differs from one run to"
                             + " the next: use fixed names, ids and times in place of random or present ones");
                 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
@@ -151,6 +152,19 @@ final class InitialContentTest {
     private Device restarted(Device device, String user) {
         device.spaces().close();
         return offline(user, device.store());
+    }
+
+    @Test
+    void anObjectThatArrivesBetweenTheRunsOfTheFunctionKeepsItsContent() {
+        Space space = server.space("s");
+        AtomicInteger runs = new AtomicInteger();
+        space.initialize(tx -> {
+            tx.growOnlySet("tags").add("default");
+            if (runs.incrementAndGet() == 2) {
+                done(CompletableFuture.runAsync(() -> space.growOnlySet("tags").add("theirs")));
+            }
+        });
+        assertEquals(Set.of("theirs"), space.growOnlySet("tags").snapshot());
     }
 
     @Test
