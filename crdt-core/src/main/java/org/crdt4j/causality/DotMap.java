@@ -515,6 +515,12 @@ public abstract sealed class DotMap<K, S extends DotStore<S>>
 
     @InternalApi
     @Override
+    public final boolean hasUnnamedNeeds() {
+        return entries().stream().anyMatch(entry -> Reissuable.hasUnnamedNeeds(entry.getValue()));
+    }
+
+    @InternalApi
+    @Override
     public final DotMap<K, S> revived(DotMap<K, S> earlier, Revival revival, Reissue events) {
         List<K> keys = new ArrayList<>();
         List<S> stores = new ArrayList<>();

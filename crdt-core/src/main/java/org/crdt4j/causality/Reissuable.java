@@ -24,6 +24,16 @@ public interface Reissuable<S> {
      */
     S reissued(Versions<S> at, Reissuing edit);
 
+    /** Returns whether this may need an earlier edit of which its delta names no event. */
+    default boolean hasUnnamedNeeds() {
+        return false;
+    }
+
+    /** Returns the same for any content of a delta. */
+    static boolean hasUnnamedNeeds(Object content) {
+        return content instanceof Reissuable<?> store && store.hasUnnamedNeeds();
+    }
+
     /** A delta without dots that has only what its own change has added, and so is right on every state. */
     @InternalApi
     interface SelfContained {

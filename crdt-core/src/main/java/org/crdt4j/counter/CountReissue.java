@@ -61,7 +61,8 @@ final class CountReissue {
             boolean isAsBefore = entry.equals(at.before().entryOf(entry.origin()));
             if (entry.isZero()
                     || edit.isUnseen(new Dot(entry.origin(), entry.event()))
-                    || (isAsBefore && !isReset(entry, own, edit))) {
+                    || (isAsBefore && !isReset(entry, own, edit))
+                    || (later != null && isUncancelledPart(entry, later))) {
                 continue;
             }
             if (later == null || !counts(entry, at.after())) {
@@ -71,6 +72,11 @@ final class CountReissue {
             }
         }
         return CountStore.of(marks);
+    }
+
+    /* A count begins later than it did for its user if its first amounts are left out. */
+    private static boolean isUncancelledPart(Entry entry, Entry whole) {
+        return whole.birth() < entry.birth() && whole.resetEvent() < entry.birth() && entry.event() <= whole.event();
     }
 
     private static Entry upToReset(Entry entry) {

@@ -454,6 +454,12 @@ public final class CountStore implements DotStore<CountStore>, Reissuable<CountS
         return CountReissue.of(this, at, edit);
     }
 
+    /** A total repeats the last reset of its count, and does not name the edit that has made it. */
+    @Override
+    public boolean hasUnnamedNeeds() {
+        return entries().stream().anyMatch(entry -> entry.resetEvent() > 0);
+    }
+
     @Override
     public CountStore revived(CountStore earlier, Revival revival, Reissue events) {
         return CountRevival.of(this, earlier, revival, events);

@@ -108,6 +108,11 @@ public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<Fie
         return with(edit.of(content, place));
     }
 
+    @Override
+    public boolean hasUnnamedNeeds() {
+        return Reissuable.hasUnnamedNeeds(content);
+    }
+
     private DotStore<?> additionIn(DotStore<?> fields) {
         DotStore<?> addition = kind == Kind.DOCUMENT ? ((DotMap<?, ?>) fields).get(StoredItems.ADDED) : null;
         return addition == null ? fields.bottom() : addition;

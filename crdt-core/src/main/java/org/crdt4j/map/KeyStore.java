@@ -127,6 +127,13 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
         return new KeyStore<>(isCreated ? alive.added(alive, edit) : DotSet.empty(), content);
     }
 
+    /** An edit of a nested document does not name the addition of its key. */
+    @InternalApi
+    @Override
+    public boolean hasUnnamedNeeds() {
+        return (alive.isEmpty() && !child.isEmpty()) || Reissuable.hasUnnamedNeeds(child);
+    }
+
     @Override
     public KeyStore<S> revived(KeyStore<S> earlier, Revival revival, Reissue events) {
         return with(alive.revived(earlier.alive, revival, events), child.revived(earlier.child, revival, events));

@@ -114,7 +114,9 @@ public final class QueueLog {
             if (type.bottom() instanceof Reissuable.SelfContained alone && alone.isSelfContained()) {
                 return Optional.of(Set.of());
             }
-            boolean namesAll = type.bottom() instanceof Causal<?> || Replays.isReissuable(type, types);
+            boolean namesAll = codec.decode(type.format(), row.content()) instanceof Causal<?> delta
+                    ? !Reissuable.hasUnnamedNeeds(delta.store())
+                    : Replays.isReissuable(type, types);
             return namesAll ? Optional.of(EventWatch.originsIn(type.format(), row.content(), codec)) : Optional.empty();
         } catch (IncompatibleTypeException ofAnotherVersion) {
             return Optional.empty();
