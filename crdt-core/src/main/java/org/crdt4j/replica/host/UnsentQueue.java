@@ -84,6 +84,13 @@ public final class UnsentQueue {
         });
     }
 
+    /** Returns the identities of the entries in some messages. Takes no lock. */
+    public Set<ReplicaId> originsOf(List<byte[]> some) {
+        Set<ReplicaId> origins = new HashSet<>();
+        some.forEach(bytes -> PushJoin.pushesIn(messages.decode(bytes)).forEach(push -> origins.add(push.origin())));
+        return origins;
+    }
+
     /** Returns the names of the objects that have changes beyond a version. */
     public Set<String> changedSince(VersionVector seen) {
         return host.atomically(() -> {

@@ -5,6 +5,7 @@ import static org.crdt4j.replica.queue.Verdicts.stronger;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -86,7 +87,9 @@ public final class Reissuer<R> {
 
     /** Issues the entries of a queue. The result is empty if an entry is to be held back whose type cannot give it new numbers. */
     public Optional<Reissued<R>> issue(List<Message.AnyPush> queue) {
-        queue.forEach(push -> take(new QueuedEntry<>(push)));
+        queue.stream()
+                .sorted(Comparator.comparing(push -> !verdicts.first.contains(push.origin())))
+                .forEachOrdered(push -> take(new QueuedEntry<>(push)));
         additions.addAll(moved == null ? List.of() : moved.pushes);
         leftOut.forEach(this::keepWholeIfPossible);
         List<Piece<R>> heldBack = new ArrayList<>();

@@ -57,11 +57,20 @@ public final class Verdicts<R> {
     final MutableCausalContext joining = new MutableCausalContext();
     final Map<ReplicaId, Verdict<R>> earlier = new HashMap<>();
     final Set<ReplicaId> released = new HashSet<>();
+    final Set<ReplicaId> first = new HashSet<>();
     final Map<String, Verdict<R>> byObject = new HashMap<>();
     final List<byte[]> otherDefaults = new ArrayList<>();
 
     @Nullable
     Verdict<R> ofOtherDefaults;
+
+    /**
+     * Names the identities whose entries are older than the others, although they are later in the log. An entry removes what the entries
+     * before it have replaced, so an old one must not follow newer ones.
+     */
+    public void issueFirst(Set<ReplicaId> identities) {
+        first.addAll(identities);
+    }
 
     /** Sets the entries with some events aside, as one piece of work. */
     public void setAside(CausalContext events, R reason) {

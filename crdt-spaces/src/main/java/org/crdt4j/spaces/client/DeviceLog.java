@@ -28,11 +28,15 @@ final class DeviceLog {
     /** Up to this size a device keeps its unsent changes as they were made, even if most of their content was overwritten. */
     static final long UNSENT_BYTES = 16 << 20;
 
+    /** The author of work that has returned to its space after a revocation. */
+    static final String RETURNED = "returned";
+
     private final DeviceSpace loaded;
     private final Settings settings;
     private final UnsentQueue queue;
     private final List<byte[]> messages = new ArrayList<>();
     private final List<byte[]> replacements = new ArrayList<>();
+    private final List<byte[]> returned = new ArrayList<>();
 
     DeviceLog(Store store, DeviceSpace loaded, Settings settings) {
         this.loaded = loaded;
@@ -50,6 +54,9 @@ final class DeviceLog {
 
     private void add(@Nullable String author, List<byte[]> some) {
         (LogRead.REPLACEMENTS.equals(author) ? replacements : messages).addAll(some);
+        if (RETURNED.equals(author)) {
+            returned.addAll(some);
+        }
     }
 
     /** Includes messages that the replica is about to receive. */
@@ -69,6 +76,7 @@ final class DeviceLog {
 
     /** Issues the queue again, and changes nothing; see {@link UnsentQueue#reissue}. */
     <R> Optional<Reissued<R>> reissue(VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
+        verdicts.issueFirst(queue.originsOf(returned));
         return queue.reissue(log(), confirmed, verdicts, identities);
     }
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -143,8 +144,18 @@ final class DeviceSpace extends LoadedSpace {
         return receive(messages, (log, reception) -> reception.run());
     }
 
+    /** Applies and stores work that has waited for access. Returns whether all of it was applied. */
+    boolean putBack(List<byte[]> work) {
+        AtomicBoolean isWhole = new AtomicBoolean();
+        grow(unconfirmed.receive(DeviceLog.RETURNED, log -> {
+            log.addAll(work);
+            isWhole.set(Replay.apply(replica(), work) == null);
+        }));
+        return isWhole.get();
+    }
+
     /**
-     * Like the other form, with further changes that are stored in the same commit.
+     * Like {@link #receive(List)}, with further changes that are stored in the same commit.
      *
      * @param around runs the reception, and adds the messages that it applies itself to the list
      */

@@ -125,6 +125,7 @@ record Refusals(
                 ? Outcome.INSEPARABLE
                 : withBacklog(upload.plan().isAsMade() ? this::setAsideSingly : this::setAsideAll);
         if (outcome == Outcome.INSEPARABLE) { // all unsent changes are set aside, and the space is fetched again
+            track.server = server; // what has come with the refusal is no work of the user
             track.client.tracks.drop(track, DropCause.ASKED, first);
             track.receipts.failDropped();
         } else if (outcome == Outcome.NOT_IN_THE_WAY) {

@@ -441,7 +441,7 @@ final class SetAsideStore {
             } else if (loaded.replica().version().covers(work.base())) {
                 OwnDefaults.claimAgain(client, loaded, Entries.unpack(changes));
                 track.edited(); // first, so that the status is never STORED while the space shows the changes
-                if (DeviceSpace.of(loaded).receive(Entries.unpack(changes)) == null) {
+                if (DeviceSpace.of(loaded).putBack(Entries.unpack(changes))) {
                     returned.add(work);
                 }
             }
