@@ -51,6 +51,12 @@
       <version>2.1.1</version>
       <scope>provided</scope>
     </dependency>
+    <!-- The simulation of outcomes writes to sketches too. -->
+    <dependency>
+      <groupId>com.dynatrace.hash4j</groupId>
+      <artifactId>hash4j</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -58,11 +58,15 @@ final class Author {
         } else if (target != null && kind == 4 && place.canClear()) {
             place.clear(objects, target);
             seen.forEach(edit -> replace(change, edit, true));
+            /* It also clears what the user's earlier removals have left because they were refused. */
+            place.edits.stream()
+                    .filter(edit -> edit.replacedBy.stream().anyMatch(other -> other.author.equals(change.author)))
+                    .forEach(edit -> edit.perhapsReplacedBy.add(change));
             record(change, place, "clears " + place);
         } else if (target != null && kind < 6 && place.canMove()) {
             place.move(objects, target);
             change.needs.add(target.item.change);
-            target.item.isMoved = true;
+            target.item.movedBy.add(change);
             record(change, place, "moves " + target.item);
         } else if (!place.is(COUNTS) || place.edits.size() < Edit.MOST_AMOUNTS) {
             Edit item = place.is(ITEMS) && target != null && kind < 15 ? target.item : null;

@@ -60,8 +60,8 @@ final class Edit {
     /** Whether the user has discarded it while no server could take it. */
     boolean isGivenUp;
 
-    /** Whether a change has moved its item. */
-    boolean isMoved;
+    /** The changes that have moved its item. A move writes the value again. */
+    final List<Change> movedBy = new ArrayList<>();
 
     Change change;
 
