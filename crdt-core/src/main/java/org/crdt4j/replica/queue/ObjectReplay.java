@@ -32,6 +32,9 @@ sealed interface ObjectReplay permits StoreReplay, OperationsReplay, UnchangedRe
 
         /** Lets this edit keep the content that its removers remove, because they follow it. */
         default void keepWhole() {}
+
+        /** Records that this edit belongs to work that has returned, and so is older than the other edits before it. */
+        default void markAsReturned() {}
     }
 
     /**

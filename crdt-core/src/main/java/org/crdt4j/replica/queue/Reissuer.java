@@ -5,7 +5,6 @@ import static org.crdt4j.replica.queue.Verdicts.stronger;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -87,9 +86,7 @@ public final class Reissuer<R> {
 
     /** Issues the entries of a queue. The result is empty if an entry is to be held back whose type cannot give it new numbers. */
     public Optional<Reissued<R>> issue(List<Message.AnyPush> queue) {
-        queue.stream()
-                .sorted(Comparator.comparing(push -> !verdicts.first.contains(push.origin())))
-                .forEachOrdered(push -> take(new QueuedEntry<>(push)));
+        queue.forEach(push -> take(new QueuedEntry<>(push)));
         additions.addAll(moved == null ? List.of() : moved.pushes);
         leftOut.forEach(this::keepWholeIfPossible);
         List<Piece<R>> heldBack = new ArrayList<>();
@@ -127,6 +124,9 @@ public final class Reissuer<R> {
 
     private void take(QueuedEntry<R> entry) {
         entry.take(replays);
+        if (verdicts.returned.contains(entry.push.origin())) {
+            entry.edits.forEach(ObjectReplay.Edit::markAsReturned);
+        }
         entry.verdict = verdicts.of(entry.push.origin(), entry.push.last());
         boolean moves = !Collections.disjoint(entry.objects, movedObjects);
         for (Message.Part part : entry.push.parts()) {

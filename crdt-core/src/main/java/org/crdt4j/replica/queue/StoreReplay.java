@@ -32,6 +32,9 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
     private final NewNames names;
     private final MutableCausalContext heldBack = new MutableCausalContext();
     private final CausalContext unseen;
+
+    /* What the edits that are left out have replaced, apart from those of returned work. That work must not remove it in their place. */
+    private final MutableCausalContext replacedByNewer = new MutableCausalContext();
     private final List<StoreEdit> edits = new ArrayList<>();
 
     /* the object with all edits as they were made, and with those that are issued so far */
@@ -107,6 +110,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         private final Object after;
         private final Map<Object, Object> memory = new HashMap<>(0);
         private boolean isWhole;
+        private boolean hasReturned;
 
         StoreEdit(CausalContext events, Message.Part part, D delta, Object before, Object after) {
             this.events = events;
@@ -134,7 +138,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
             long first = lane.last();
             Reissuing edit = new Reissuing(
                     new Reissuing.Source(
-                            events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, unseen, memory),
+                            events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, unseen(), memory),
                     lane.purpose,
                     lane.author,
                     lane.keepsNumbers ? null : lane::next);
@@ -159,6 +163,17 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
                     true,
                     edit.hasLostContent(),
                     () -> present.joinDelta(whole));
+        }
+
+        private CausalContext unseen() {
+            return hasReturned && delta instanceof Causal<?> causal
+                    ? unseen.join(replacedByNewer.snapshot().minus(causal.context()))
+                    : unseen;
+        }
+
+        @Override
+        public void markAsReturned() {
+            hasReturned = true;
         }
 
         @Override
@@ -205,6 +220,9 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         @Override
         public void leaveOut(boolean isHeldBack) {
             differs = true;
+            if (!hasReturned && delta instanceof Causal<?> causal) {
+                replacedByNewer.addAll(causal.context());
+            }
             if (isHeldBack) {
                 Issued unused = issue(Lane.inPlace(Purpose.SEND, events.origin(0)));
                 heldBack.addAll(events);

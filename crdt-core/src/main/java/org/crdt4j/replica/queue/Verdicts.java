@@ -57,19 +57,16 @@ public final class Verdicts<R> {
     final MutableCausalContext joining = new MutableCausalContext();
     final Map<ReplicaId, Verdict<R>> earlier = new HashMap<>();
     final Set<ReplicaId> released = new HashSet<>();
-    final Set<ReplicaId> first = new HashSet<>();
+    final Set<ReplicaId> returned = new HashSet<>();
     final Map<String, Verdict<R>> byObject = new HashMap<>();
     final List<byte[]> otherDefaults = new ArrayList<>();
 
     @Nullable
     Verdict<R> ofOtherDefaults;
 
-    /**
-     * Names the identities whose entries are older than the others, although they are later in the log. An entry removes what the entries
-     * before it have replaced, so an old one must not follow newer ones.
-     */
-    public void issueFirst(Set<ReplicaId> identities) {
-        first.addAll(identities);
+    /** Names the identities of work that has returned after a revocation. Its user had not seen the other entries before it in the log. */
+    public void haveReturned(Set<ReplicaId> identities) {
+        returned.addAll(identities);
     }
 
     /** Sets the entries with some events aside, as one piece of work. */

@@ -76,7 +76,7 @@ final class DeviceLog {
 
     /** Issues the queue again, and changes nothing; see {@link UnsentQueue#reissue}. */
     <R> Optional<Reissued<R>> reissue(VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
-        verdicts.issueFirst(queue.originsOf(returned));
+        verdicts.haveReturned(queue.originsOf(returned));
         return queue.reissue(log(), confirmed, verdicts, identities);
     }
 
