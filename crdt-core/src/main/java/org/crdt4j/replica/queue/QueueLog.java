@@ -225,10 +225,10 @@ public final class QueueLog {
                 Optional.ofNullable(states.apply(message)).ifPresent(kept::add);
             }
             for (Message.AnyPush push : pushes) {
-                List<Message.Part> parts = partsOf(push).stream()
+                List<Message.Part> parts = push.parts().stream()
                         .filter(part -> isKept.test(part.row().name()))
                         .toList();
-                kept.add(parts.size() == push.parts().size() ? push : replacement(push, parts));
+                kept.add(parts.size() == push.parts().size() ? push : EmptyEvents.skippingOthers(push, parts, codec));
             }
         }
         return encodePlainly(kept);

@@ -19,12 +19,19 @@ public final class EmptyEvents {
             new Effect.Key(OBJECT, EnableWinsFlag.type().name()),
             new Effect.Key("$crdt4j", AddWinsSet.type().name()));
 
+    /* A replica finds the changed objects by their last events, so no event of another object may count as one of OBJECT. */
+    private static final String SKIPPED = "crdt4j:skipped";
+
     private EmptyEvents() {}
 
     /** Returns the content of such an event. */
     public static Message.Row row(Codec codec) {
+        return row(OBJECT, codec);
+    }
+
+    private static Message.Row row(String object, Codec codec) {
         var type = EnableWinsFlag.type();
-        return Message.Row.ofDelta(OBJECT, type, codec.plain().encode(type.format(), type.bottom()));
+        return Message.Row.ofDelta(object, type, codec.plain().encode(type.format(), type.bottom()));
     }
 
     /** Returns whether a row is the content of such an event. */
@@ -34,10 +41,19 @@ public final class EmptyEvents {
 
     /** Returns a push with the numbers of another one and with only some of its parts, or others in their places. */
     public static Message.AnyPush keeping(Message.AnyPush push, List<Message.Part> kept, Codec codec) {
+        return keeping(push, kept, OBJECT, codec);
+    }
+
+    /** Like {@link #keeping}, for a temporary replica that skips the other parts although they exist. */
+    public static Message.AnyPush skippingOthers(Message.AnyPush push, List<Message.Part> kept, Codec codec) {
+        return keeping(push, kept, SKIPPED, codec);
+    }
+
+    private static Message.AnyPush keeping(Message.AnyPush push, List<Message.Part> kept, String empty, Codec codec) {
         List<Message.Part> parts = new ArrayList<>();
         kept.forEach(part -> parts.add(new Message.Part(push.first() - 1, part.last(), part.row())));
         if (parts.stream().noneMatch(part -> part.last() == push.last())) {
-            parts.add(new Message.Part(push.first() - 1, push.last(), row(codec)));
+            parts.add(new Message.Part(push.first() - 1, push.last(), row(empty, codec)));
         }
         return PushJoin.push(push.origin(), push.first(), push.last(), parts);
     }

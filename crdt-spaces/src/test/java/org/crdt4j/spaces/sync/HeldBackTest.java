@@ -610,6 +610,24 @@ final class HeldBackTest {
     }
 
     @Test
+    void aStateThatGoesUpAfterAValueWasHeldBackHasAllOtherObjects() {
+        offline(() -> {
+            space.register("photo").assign(LARGE);
+            space.update(
+                    objects -> { // it is larger than a message, so the device sends a state
+                        for (int key = 0; key < 100; key++) {
+                            objects.map("many").put(key, "x".repeat(1_000));
+                        }
+                    });
+            space.set("tags").add("last");
+        });
+        until(() -> server.space("s").map("many").size() == 100);
+        done(space.sync().confirm(() -> space.counter("n").increment()));
+
+        assertEquals(Set.of("last"), server.space("s").set("tags").snapshot());
+    }
+
+    @Test
     void listenersDoNotHearThatAValueIsHeldBack() {
         failureOf(space.sync().confirm(() -> space.set("badges").add(GOLD)));
         List<Object> removed = new CopyOnWriteArrayList<>();
