@@ -13,6 +13,7 @@ import org.crdt4j.replica.ReplicatedDocument;
 import org.junit.jupiter.api.Test;
 
 /** When an old version changes a collection, the unchanged cases of a sealed type keep the components of a newer version. */
+@SuppressWarnings("SameNameButDifferent") // the two versions of a class have the same name
 class NewerCasesTest {
 
     interface Old {
