@@ -24,6 +24,7 @@ final class RecordShapesTest {
         BLUE
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // applications have such records
     record Scalars(
             boolean on,
             int count,

@@ -109,7 +109,7 @@ final class DeadlinesTest extends DeadlineScenarios {
 
     @Test
     void cartOfAKilledProcess_getsItsDeadlineAtTheVisitForAnEarlierChange() {
-        UnaryOperator<SpacesBuilder> settings = builder -> timed(builder).timeToLive("cart", Duration.ofSeconds(240));
+        UnaryOperator<SpacesBuilder> settings = builder -> timed(builder).timeToLive("cart", Duration.ofMinutes(4));
         abandonCarts(new Line(processes.store), settings, List.of("ann"));
         pass(Duration.ofSeconds(60));
         killAfterAChange(processes.start(settings));

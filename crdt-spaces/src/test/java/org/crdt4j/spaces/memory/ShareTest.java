@@ -28,7 +28,7 @@ final class ShareTest {
         thread.start();
         while (thread.getState() != Thread.State.WAITING && thread.getState() != Thread.State.TIMED_WAITING) {
             assertTrue(thread.isAlive(), "the thread has not waited");
-            Thread.yield();
+            Thread.onSpinWait();
         }
         return thread;
     }
