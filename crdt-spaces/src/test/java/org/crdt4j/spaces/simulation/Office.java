@@ -33,7 +33,9 @@ final class Office implements World.Application {
     private static final Codec WITH_STICKERS =
             Codec.builder().register(Edit.Sticker.class, 100).build();
     private static final List<String> USERS = List.of("ann", "bob", "cy");
-    private static final Pattern FORBIDDEN_WORD = Pattern.compile("<(\\d+)!");
+
+    /* Kryo sets the highest bit in the last character of a string. Without that character, signatures would match by chance. */
+    private static final Pattern FORBIDDEN_WORD = Pattern.compile("<(\\d+)![>\\xBE]");
 
     /** Whether servers that start now take large values and know all classes. */
     boolean isUpdated;
