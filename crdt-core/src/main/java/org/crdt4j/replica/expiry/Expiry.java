@@ -20,9 +20,6 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
-import org.crdt4j.replica.store.Received;
-import org.crdt4j.replica.store.ReplicaCounters;
-import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ObjectLookup;
@@ -47,10 +44,9 @@ public final class Expiry implements Upkeep {
     /* the logarithm of the largest cluster whose graces are still well apart */
     private static final double SPREAD = 7;
 
-    private final ReplicaSettings settings;
+    private final ReplicaState state;
+    private final Updates updates;
     private final LocalIdentity identity;
-    private final ReplicaCounters counters;
-    private final Received received;
     private final Journal journal;
     private final Clock time;
     private final long origin;
@@ -58,13 +54,14 @@ public final class Expiry implements Upkeep {
     private final NestedLeases nested;
     private final Contact contact;
 
-    /* null for the replica of a host, which gets its entries from a log and not from a peer */
-    private final @Nullable LeaseAges ages;
+    /* The replica of a host gets its entries from a log and not from a peer, so it needs no ages. */
+    private final boolean isHosted;
+
+    /* null until an object has leases */
+    private @Nullable LeaseAges ages;
 
     /* the longest prefix first */
     private final List<Lifetime> lifetimes;
-
-    private final ExpiryLog log;
 
     /* null if no object has a time to live */
     private final @Nullable Rescue rescue;
@@ -91,29 +88,29 @@ public final class Expiry implements Upkeep {
             Map<String, Duration> timesToLive,
             long notesKeptMillis,
             boolean isHosted) {
-        this.settings = state.settings();
+        this.state = state;
+        this.updates = updates;
         this.identity = state.identity();
-        this.counters = state.counters();
-        this.received = state.received();
+        this.isHosted = isHosted;
         this.journal = journal;
         this.time = time;
-        origin = settings.monotonicNanos();
+        origin = state.settings().monotonicNanos();
         leases = new Leases(state.objects(), updates);
         nested = new NestedLeases(state.objects(), identity, updates);
         contact = new Contact(identity, state.received(), state.counters());
-        log = new ExpiryLog(state.objects(), identity, updates, time, notesKeptMillis);
-        ages = isHosted ? null : new LeaseAges(state, updates, this::age);
         if (timesToLive.isEmpty()) {
             rescue = null;
+            lifetimes = List.of();
         } else {
+            ExpiryLog log = new ExpiryLog(state.objects(), identity, updates, time, notesKeptMillis);
             OwnWrites own = new OwnWrites(state, updates);
             rescue = new Rescue(state, log, own, new Reviver(identity, own, updates, lookup, listeners, log));
+            lifetimes = timesToLive.entrySet().stream()
+                    .map(rule -> new Lifetime(rule.getKey(), rule.getValue(), state.objects(), updates, log, time))
+                    .sorted(Comparator.comparingInt((Lifetime each) -> -each.prefix.length())
+                            .thenComparing(each -> each.prefix))
+                    .toList();
         }
-        lifetimes = timesToLive.entrySet().stream()
-                .map(rule -> new Lifetime(rule.getKey(), rule.getValue(), state.objects(), updates, log, time))
-                .sorted(Comparator.comparingInt((Lifetime each) -> -each.prefix.length())
-                        .thenComparing(each -> each.prefix))
-                .toList();
         state.objects().onChange(this::changed);
         if (rescue != null) {
             state.objects().beforeJoinBy(this::beforeJoin);
@@ -215,7 +212,10 @@ public final class Expiry implements Upkeep {
             return;
         }
         hasExpiringData = true;
-        if (ages != null) {
+        if (!isHosted) {
+            if (ages == null) {
+                ages = new LeaseAges(state, updates, this::age);
+            }
             ages.changed(now());
         }
     }
@@ -241,7 +241,7 @@ public final class Expiry implements Upkeep {
     }
 
     private long now() {
-        return settings.monotonicNanos() - origin;
+        return state.settings().monotonicNanos() - origin;
     }
 
     /* Short graces are exponentially rare, so in a cluster of any size the first removal arrives before most others are made. */
@@ -253,12 +253,12 @@ public final class Expiry implements Upkeep {
 
     /* A replica that only folds a log into a snapshot, or still waits for its identity, must make no events. */
     private boolean takesPart() {
-        return isDriven || identity.lastEvent() > 0 || counters.comparisons() > 0;
+        return isDriven || identity.lastEvent() > 0 || state.counters().comparisons() > 0;
     }
 
     @Override
     public void afterMessage() {
-        if (ages != null && hasExpiringData) {
+        if (ages != null) {
             ages.apply();
         }
         if (rescue != null) {
@@ -270,7 +270,7 @@ public final class Expiry implements Upkeep {
         afterMessage();
         if (rescue != null && now() >= pagesDueAt) {
             pagesDueAt = now() + NANOS_BETWEEN_PAGES;
-            log.dropOldPages();
+            rescue.dropOldNotes();
         }
     }
 
@@ -307,8 +307,8 @@ public final class Expiry implements Upkeep {
     @Override
     public void beforeAnswer(VersionVector seen) {
         removeExpiredEntries();
-        if (ages != null && hasExpiringData && takesPart()) {
-            ages.recordFor(received.complete(seen), now());
+        if (ages != null && takesPart()) {
+            ages.recordFor(state.received().complete(seen), now());
         }
     }
 

@@ -81,6 +81,11 @@ final class Rescue {
         isOpen = true;
     }
 
+    /** Deletes the pages of the log whose notes need not be kept. */
+    void dropOldNotes() {
+        log.dropOldPages();
+    }
+
     /** Must be called after each change of a page of the log. */
     void pageChanged(ObjectEntry<?, ?, ?> page) {
         if (isOpen) {
