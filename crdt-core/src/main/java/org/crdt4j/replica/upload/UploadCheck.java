@@ -32,6 +32,7 @@ public final class UploadCheck {
     private final UnreadableObjects unreadable;
     private final Predicate<ReplicaId> mayWrite;
     private final ContentCheck contents;
+    private final WithdrawnParents parents;
 
     /* the events that are here once the pushes checked so far are applied */
     private final Map<ReplicaId, Long> reached = new HashMap<>();
@@ -46,6 +47,7 @@ public final class UploadCheck {
         Map<ReplicaId, Boolean> answers = new HashMap<>();
         this.mayWrite = origin -> !origin.equals(state.id()) && answers.computeIfAbsent(origin, mayWrite::test);
         contents = new ContentCheck(state, this.mayWrite, this::reached, deltas);
+        parents = new WithdrawnParents(state, this::reached, deltas);
     }
 
     /**
@@ -130,8 +132,7 @@ public final class UploadCheck {
             checkPlain(row.content());
             ObjectEntry<?, ?, ?> entry = entryOf(row);
             contents.check(entry, push.origin(), part);
-            parts.add(new Message.Part(
-                    part.previous(), part.last(), Message.Row.ofDelta(row.name(), entry.type(), row.content())));
+            parts.add(new Message.Part(part.previous(), part.last(), parents.removedIn(entry, push.origin(), part)));
         }
         reached.put(push.origin(), push.last());
         return PushJoin.push(push.origin(), push.first(), push.last(), parts);

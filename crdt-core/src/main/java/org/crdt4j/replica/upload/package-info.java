@@ -6,6 +6,7 @@
  *   <li>{@code PushJoin} makes one push of several.
  *   <li>{@code Uploads} creates what a client sends: the pushes as they were made, or else those of {@code StatePushes}.
  *   <li>{@code UploadCheck} and {@code ContentCheck} refuse an upload before anything of it is applied.
+ *   <li>{@code WithdrawnParents} keeps a post of a log from waiting for one that its device has taken back.
  *   <li>{@code UploadDeltas} decodes each delta once, for those checks and for all later steps.
  *   <li>{@code Review} asks a rule about an upload, and finds the changes that it refuses.
  *   <li>{@code ValueSizes} tells whether an upload makes room, so that a full space can take it.
