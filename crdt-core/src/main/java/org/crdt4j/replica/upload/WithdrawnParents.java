@@ -11,7 +11,6 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
-
 import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.log.LogStore;
 import org.crdt4j.map.KeyStore;
