@@ -62,9 +62,10 @@ summarize() {
 }
 trap summarize EXIT
 
-# Installs the servers that tests start, where they are missing.
+# Installs the servers and the npm packages that tests need, where they are missing.
 install_servers() {
     .ci/postgres
     .ci/nginx
+    .ci/npm
     mvn --version
 }

@@ -34,15 +34,7 @@ public final class RealYjs implements AutoCloseable {
     private static final Path FAILED = PLACE.resolve("failed");
     private static final Duration NOT_AGAIN = Duration.ofMinutes(10);
 
-    private static final List<String> INSTALL = List.of(
-            "npm",
-            "ci",
-            "--prefer-offline",
-            "--no-audit",
-            "--no-fund",
-            "--fetch-retries=1",
-            "--fetch-timeout=20000",
-            "--fetch-retry-maxtimeout=5000");
+    private static final List<String> INSTALL = List.of("npm", "ci", "--prefer-offline", "--no-audit", "--no-fund");
 
     private final Process process;
     private final DataOutputStream out;
@@ -61,7 +53,7 @@ public final class RealYjs implements AutoCloseable {
 
     /** Runs one of the scripts. */
     static Process start(String script, ProcessBuilder.Redirect output) throws IOException, InterruptedException {
-        if (!succeeds(List.of("node", "--version"), Path.of("."))) {
+        if (!succeeds(List.of("node", "--version"), Path.of("."), ProcessBuilder.Redirect.DISCARD)) {
             abort("There is no node here: Yjs itself was NOT tested against.");
         }
         install();
@@ -97,11 +89,12 @@ public final class RealYjs implements AutoCloseable {
                             .toInstant()
                             .plus(NOT_AGAIN)
                             .isAfter(Instant.now())) {
-                abort("npm has just failed to install Yjs: it was NOT tested against.");
+                abort("npm has just failed to install Yjs: it was NOT tested against.\n" + Files.readString(FAILED));
             }
-            if (!succeeds(INSTALL, PLACE)) {
-                Files.writeString(FAILED, "");
-                abort("npm cannot install Yjs here: it was NOT tested against.");
+            Path log = Files.writeString(PLACE.resolve("npm.log"), "");
+            if (!succeeds(INSTALL, PLACE, ProcessBuilder.Redirect.to(log.toFile()))) {
+                Files.writeString(FAILED, Files.readString(log));
+                abort("npm cannot install Yjs here: it was NOT tested against.\n" + Files.readString(FAILED));
             }
             Files.copy(
                     SOURCES.resolve("package-lock.json"),
@@ -110,12 +103,13 @@ public final class RealYjs implements AutoCloseable {
         }
     }
 
-    private static boolean succeeds(List<String> command, Path directory) throws InterruptedException {
+    private static boolean succeeds(List<String> command, Path directory, ProcessBuilder.Redirect output)
+            throws InterruptedException {
         try {
             Process started = new ProcessBuilder(command)
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectOutput(output)
                     .start();
             if (!started.waitFor(3, TimeUnit.MINUTES)) {
                 started.destroyForcibly();
