@@ -21,7 +21,7 @@ import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.SocketSession;
 
 /**
- * Wrote the files in {@code 0.4.0-devices.zip}, with the classes of that release: {@code faketime -f -6y java -cp <released jars>:<test
+ * Wrote the files in each {@code VERSION-devices.zip}, with the classes of that release: {@code faketime -f -6y java -cp <released jars>:<test
  * classes>:<their dependencies> org.crdt4j.released.DevicesProgram DIRECTORY}. The clock was set back so that the recorded times
  * are in the past on every machine that runs the tests.
  */

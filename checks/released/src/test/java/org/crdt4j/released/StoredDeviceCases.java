@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.crdt4j.released.JobsApp.Job;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
@@ -20,14 +21,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The base of the tests that open the files of devices of 0.4.0, and the database of their server. {@link DevicesProgram} wrote them with
+ * The base of the tests that open the files of devices of each release since 0.4.0, and the database of their server. {@link DevicesProgram} wrote them with
  * the released jars; never change them. If such a test fails, users lose work or send it twice.
  */
 @ParameterizedClass
-@EnumSource(SqliteOrigin.class)
+@MethodSource("recordings")
 abstract class StoredDeviceCases {
     /** The objects that the server had written to a space before a device got it. */
     record Content(long visits, Set<Object> tags, Map<Object, Object> phones, String notes, Job job) {
@@ -48,7 +50,10 @@ abstract class StoredDeviceCases {
         }
     }
 
-    @Parameter
+    @Parameter(0)
+    ReleasedVersion release;
+
+    @Parameter(1)
     SqliteOrigin origin;
 
     @TempDir
@@ -56,10 +61,15 @@ abstract class StoredDeviceCases {
 
     JobsApp app;
 
+    static Stream<Arguments> recordings() {
+        return ReleasedVersion.since(ReleasedVersion.V0_4_0).stream()
+                .flatMap(release -> Stream.of(SqliteOrigin.values()).map(origin -> Arguments.of(release, origin)));
+    }
+
     /** Opens {@link #app} on the recorded files of the server and of one user. */
     void unpack(String user) throws IOException, SQLException {
         app = new JobsApp(directory);
-        Recordings.unzip("0.4.0-devices.zip", directory);
+        Recordings.unzip(release + "-devices.zip", directory);
         origin.applyTo(directory.resolve("server.db"));
         origin.applyTo(directory.resolve(user + ".db"));
     }

@@ -33,11 +33,39 @@ final class StoredDirectoriesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "0.1.0-first", "0.1.0-clean", "0.1.0-crashed", "0.1.0-generations", "0.1.0-killed", "0.1.0-torn",
-                "0.2.0-clean", "0.2.0-crashed", "0.2.0-generations", "0.2.0-killed", "0.2.0-torn", "0.2.0-pieces",
-                "0.3.0-clean", "0.3.0-crashed", "0.3.0-generations", "0.3.0-killed", "0.3.0-torn", "0.3.0-pieces",
-                "0.4.0-clean", "0.4.0-crashed", "0.4.0-generations", "0.4.0-killed", "0.4.0-torn", "0.4.0-pieces",
-                "0.3.0-compacted", "0.4.0-compacted"
+                "0.1.0-first",
+                "0.1.0-clean",
+                "0.1.0-crashed",
+                "0.1.0-generations",
+                "0.1.0-killed",
+                "0.1.0-torn",
+                "0.2.0-clean",
+                "0.2.0-crashed",
+                "0.2.0-generations",
+                "0.2.0-killed",
+                "0.2.0-torn",
+                "0.2.0-pieces",
+                "0.3.0-clean",
+                "0.3.0-crashed",
+                "0.3.0-generations",
+                "0.3.0-killed",
+                "0.3.0-torn",
+                "0.3.0-pieces",
+                "0.4.0-clean",
+                "0.4.0-crashed",
+                "0.4.0-generations",
+                "0.4.0-killed",
+                "0.4.0-torn",
+                "0.4.0-pieces",
+                "0.5.0-clean",
+                "0.5.0-crashed",
+                "0.5.0-generations",
+                "0.5.0-killed",
+                "0.5.0-torn",
+                "0.5.0-pieces",
+                "0.3.0-compacted",
+                "0.4.0-compacted",
+                "0.5.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);

@@ -14,7 +14,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.junit.jupiter.api.Test;
 
-/** The values that a device of 0.4.0 has held back stay readable, block no other change, and are sent once when the server takes them. */
+/** The values that a device of a release has held back stay readable, block no other change, and are sent once when the server takes them. */
 final class StoredHeldBackWorkTest extends StoredDeviceCases {
     private static final String TOO_LARGE = "too-large";
     private static final String UNKNOWN_CLASS = "unknown-class";

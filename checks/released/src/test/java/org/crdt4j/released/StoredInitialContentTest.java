@@ -11,7 +11,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.junit.jupiter.api.Test;
 
-/** The initial content in a file of 0.4.0 exists once, with the user's edits, although the app initialises its spaces at each start. */
+/** The initial content in a file of a release exists once, with the user's edits, although the app initialises its spaces at each start. */
 final class StoredInitialContentTest extends StoredDeviceCases {
 
     @Test

@@ -21,9 +21,13 @@ import org.crdt4j.spaces.sync.SetAsideWork;
 import org.crdt4j.spaces.sync.SyncStatus;
 import org.junit.jupiter.api.Test;
 
-/** The work that a device of 0.4.0 has taken out of its spaces stays readable. Only revoked work is sent, and only when access returns. */
+/** The work that a device of a release has taken out of its spaces stays readable. Only revoked work is sent, and only when access returns. */
 final class StoredSetAsideWorkTest extends StoredDeviceCases {
-    private static final Instant DAY_OF_RECORDING = Instant.parse("2020-12-29T00:00:00Z");
+    private static final Map<ReleasedVersion, Instant> DAY_OF_RECORDING = Map.of(
+            ReleasedVersion.V0_4_0,
+            Instant.parse("2020-12-29T00:00:00Z"),
+            ReleasedVersion.V0_5_0,
+            Instant.parse("2020-12-30T00:00:00Z"));
 
     @Test
     void refusedWork_isReadable_andIsNotSentToAServerWithoutTheRule() throws Exception {
@@ -45,13 +49,13 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
         assertEquals(List.of(), app.offline("cyd").sync().setAside());
     }
 
-    private static void assertRefusedWork(Space space) {
+    private void assertRefusedWork(Space space) {
         assertEquals(Content.SHARED.withVisits(13), Content.of(space));
         assertEquals(0, space.counter("discounts").value());
 
         SetAsideWork work = onlyWork(space, RULE, "job/1", "discounts", "tags", "notes");
         assertEquals("clients cannot change 'price' of 'job/1'", work.reason().message());
-        assertEquals(DAY_OF_RECORDING, work.time().truncatedTo(ChronoUnit.DAYS));
+        assertEquals(DAY_OF_RECORDING.get(release), work.time().truncatedTo(ChronoUnit.DAYS));
         ReplicaObjects refused = work.read();
         assertEquals(Map.of("price", 1L), refused.document("job/1").toMap());
         assertEquals(5, refused.counter("discounts").value());

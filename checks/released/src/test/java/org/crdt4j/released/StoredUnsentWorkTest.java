@@ -16,7 +16,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.junit.jupiter.api.Test;
 
-/** The unsent changes in a file of 0.4.0 are shown offline, and reach the server exactly once. */
+/** The unsent changes in a file of a release are shown offline, and reach the server exactly once. */
 final class StoredUnsentWorkTest extends StoredDeviceCases {
     private static final Job EDITED_JOB =
             new Job("New roof", 100, List.of(new Line("b", "nails", 250), new Line("c", "glue", 1)));
@@ -40,7 +40,7 @@ final class StoredUnsentWorkTest extends StoredDeviceCases {
         Content merged = new Content(
                 113, Set.of("roof", "urgent", "paid"), Map.of("bob", "222"), "Our old roof leaks badly", EDITED_JOB);
         afterEachOfTwoStarts("ann", List.of("unsent"), ann -> {
-            // The app has not opened this space since 0.4.0 wrote to it.
+            // The app has not opened this space since the release wrote to it.
             assertEquals(7, server.space("only-on-device").counter("visits").value());
             for (Space space : List.of(server.space("unsent"), ann.space("unsent"))) {
                 assertEquals(merged, Content.of(space));

@@ -13,18 +13,22 @@ import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.BeforeEach
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.io.TempDir
+import org.junit.jupiter.params.ParameterizedClass
+import org.junit.jupiter.params.provider.ValueSource
 
 /**
- * Data classes that 0.4.0 has stored are read with equal values, and can be changed. `StoringProgram.kt` wrote the export with the released
+ * Data classes that a release has stored are read with equal values, and can be changed. `StoringProgram.kt` wrote the export with the released
  * jars; never change it. If this test fails, users lose data.
  */
-class StoredDataClassesTest {
+@ParameterizedClass
+@ValueSource(strings = ["0.4.0", "0.5.0"])
+class StoredDataClassesTest(private val release: String) {
     private val replica = Replica.builder("today").codec(CODEC).open()
 
     @BeforeEach
     fun importTheExport(@TempDir directory: Path) {
         val file = directory.resolve("export")
-        checkNotNull(javaClass.getResourceAsStream("0.4.0-kotlin.bin")).use { Files.copy(it, file) }
+        checkNotNull(javaClass.getResourceAsStream("$release-kotlin.bin")).use { Files.copy(it, file) }
         assertEquals(emptyList<Any>(), replica.importFrom(file))
     }
 

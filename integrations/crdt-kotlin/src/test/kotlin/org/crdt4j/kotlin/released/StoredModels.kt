@@ -18,7 +18,7 @@ import org.crdt4j.document.MergeById
 import org.crdt4j.document.MergeByKey
 import org.crdt4j.kotlin.register
 
-// The classes and the instances in the files of 0.4.0. They describe recorded data, so never change them.
+// The classes and the instances in the files of the releases. They describe recorded data, so never change them.
 
 enum class Stage { PLANNED, RUNNING, DONE }
 

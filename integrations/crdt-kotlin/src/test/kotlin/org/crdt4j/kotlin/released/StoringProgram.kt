@@ -8,7 +8,7 @@ import org.crdt4j.kotlin.write
 import org.crdt4j.replica.Replica
 
 /**
- * Wrote the export `0.4.0-kotlin.bin` in the test resources, with the jars of that release: `java -cp <released jars>:<test
+ * Wrote each export `VERSION-kotlin.bin` in the test resources, with the jars of that release: `java -cp <released jars>:<test
  * classes>:<kotlin-stdlib, kryo5, hash4j> org.crdt4j.kotlin.released.StoringProgramKt FILE`.
  */
 fun main(arguments: Array<String>) {

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Opens the file that {@link DeadlinesProgram} wrote with the jars of 0.5.0; never change it. */
+final class StoredDeadlinesTest {
+    @ParameterizedTest
+    @EnumSource
+    void dataThatIsDue_expiresInUnopenedSpaces_andOtherDataStays(SqliteOrigin origin, @TempDir Path directory)
+            throws Exception {
+        Recordings.unzip("0.5.0-deadlines.zip", directory);
+        Path file = directory.resolve("shop.db");
+        origin.applyTo(file);
+
+        // The observer has no time to live and an early clock, so it removes nothing itself.
+        try (Spaces observer = DeadlinesProgram.server(file, 20).open()) {
+            assertEquals(Set.of("milk"), observer.space("ann").set("cart").snapshot());
+            assertEquals(2, observer.space("codes").expiringMap("codes").size());
+
+            try (Spaces shop = DeadlinesProgram.shop(file, 40)
+                    .pollEvery(Duration.ofMillis(10))
+                    .open()) {
+                Waiting.untilEqual(
+                        Set.of(), () -> stored(observer, "ann").set("cart").snapshot());
+                Waiting.untilEqual(
+                        Map.of("long", "2"),
+                        () -> stored(observer, "codes").expiringMap("codes").snapshot());
+                assertEquals(Set.of("piano"), shop.space("ann").set("wishes").snapshot());
+                assertEquals(Set.of("tea"), shop.space("bob").set("cart").snapshot());
+            }
+        }
+    }
+
+    private static Space stored(Spaces spaces, String name) {
+        Space space = spaces.space(name);
+        space.refresh();
+        return space;
+    }
+}
