@@ -363,6 +363,12 @@ public final class ReplicaBuilder {
         }
 
         @Override
+        public long forgetAfterMillis() {
+            ForgetAfter choice = forgetting();
+            return choice == null ? 0 : choice.millis();
+        }
+
+        @Override
         public void setRole(Role newRole) {
             role = newRole;
         }

@@ -91,7 +91,8 @@ final class Engine {
         upkeep = new Upkeep(settings, spaces, threads.timer, threads.readers, diagnostics);
         dueSpaces = spaces.deadlines == null
                 ? null
-                : new DueSpaces(store, spaces, spaces.deadlines, threads.expiry, diagnostics);
+                : new DueSpaces(
+                        store, spaces, spaces.deadlines, settings.takenOverPrefixes(), threads.expiry, diagnostics);
         strandedRights = new StrandedRights(settings, store, diagnostics);
         rights = new RightsFetcher(settings, store, leases, spaces, strandedRights, threads.readers, diagnostics);
         if (server == null) {

@@ -7,6 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -36,6 +38,7 @@ public final class SpacesBuilder {
 
     private final String name;
     private final List<Consumer<ReplicaBuilder>> configurations = new ArrayList<>();
+    private final Set<String> takenOverPrefixes = new TreeSet<>();
     private @Nullable Store store;
     private Engine.@Nullable Server server;
     private @Nullable String user;
@@ -114,10 +117,28 @@ public final class SpacesBuilder {
         return replicas(replica -> replica.type(type));
     }
 
-    /** Deletes the objects with a name prefix, in every space, when they have not changed for a time; see {@link ReplicaBuilder#timeToLive}. */
+    /**
+     * Deletes the objects with a name prefix when they have not changed for a time; see {@link ReplicaBuilder#timeToLive}. This applies to
+     * every space that this process opens, also after the space is unloaded. {@link #takeOverExpiry} extends it to other stored spaces.
+     */
     public SpacesBuilder timeToLive(String prefix, Duration time) {
         Replica.builder(name).timeToLive(prefix, time); // refuses bad arguments now
         return replicas(replica -> replica.timeToLive(prefix, time));
+    }
+
+    /**
+     * Applies the {@linkplain #timeToLive times to live} and the {@link #forgetAfter} of this process to all stored spaces with a name prefix,
+     * without waiting until they are opened. By default, data expires in an unopened space only under the settings that a writer of that space
+     * had. So use this when you have changed one of these settings, or have upgraded from release 0.5.0 or older.
+     *
+     * <p>The prefix must not cover the spaces of another service in the same store, since their objects would be deleted too. The servers
+     * load each space once, together at most 50 in a second, and the setting may stay afterwards. A client ignores it.
+     *
+     * @param spacePrefix the beginning of the names of spaces, or empty for all spaces; each call adds a prefix
+     */
+    public SpacesBuilder takeOverExpiry(String spacePrefix) {
+        takenOverPrefixes.add(Objects.requireNonNull(spacePrefix, "spacePrefix"));
+        return this;
     }
 
     /**
@@ -324,6 +345,7 @@ public final class SpacesBuilder {
                 patience,
                 onLost,
                 reclaimsRights,
+                List.copyOf(takenOverPrefixes),
                 history,
                 codec,
                 new CopyOnWriteArrayList<>(configurations));

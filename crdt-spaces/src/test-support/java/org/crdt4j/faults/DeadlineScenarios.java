@@ -68,6 +68,10 @@ public abstract class DeadlineScenarios {
         return timed(builder).timeToLive("cart", TIME_TO_LIVE);
     }
 
+    protected final SpacesBuilder takingOverAll(SpacesBuilder builder) {
+        return withCarts(builder).takeOverExpiry("");
+    }
+
     private Running startPolling() {
         return processes.start(builder -> withCarts(builder).pollEvery(Duration.ofMillis(5)));
     }
@@ -154,12 +158,12 @@ public abstract class DeadlineScenarios {
     }
 
     @Test
-    public void cartThatWasStoredWithoutADeadline_expires() {
+    public void cartThatWasStoredWithoutADeadline_expiresWhenItIsTakenOver() {
         abandonCarts(withoutDeadlines(), this::withCarts, List.of("ann"));
         assertEquals(List.of(), deadlinesOf("ann"));
         pass(SURELY_OVER);
 
-        startPolling();
+        processes.start(builder -> takingOverAll(builder).pollEvery(Duration.ofMillis(5)));
 
         until(() -> inStore("ann").set("cart").isEmpty());
     }

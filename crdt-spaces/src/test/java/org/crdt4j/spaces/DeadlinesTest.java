@@ -14,8 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.crdt4j.faults.DeadlineScenarios;
 import org.crdt4j.faults.Line;
@@ -302,7 +305,7 @@ final class DeadlinesTest extends DeadlineScenarios {
     @Test
     void spacesWithoutDeadlines_areLoadedOnce_atABoundedRate_byAllProcessesTogether() {
         abandonCarts(withoutDeadlines(), this::withCarts, names("user/", 120));
-        List<Running> servers = List.of(processes.start(this::withCarts), processes.start(this::withCarts));
+        List<Running> servers = List.of(processes.start(this::takingOverAll), processes.start(this::takingOverAll));
 
         for (int expected : new int[] {50, 100, 120, 120}) {
             servers.forEach(this::round);
@@ -323,7 +326,7 @@ final class DeadlinesTest extends DeadlineScenarios {
 
     @Test
     void commitWithoutADeadline_isFoundAfterTheFirstInspectionToo() {
-        Running server = processes.start(this::withCarts);
+        Running server = processes.start(this::takingOverAll);
         round(server);
         abandonCarts(withoutDeadlines(), this::withCarts, List.of("ann"));
         pass(SURELY_OVER);
@@ -349,7 +352,7 @@ final class DeadlinesTest extends DeadlineScenarios {
     @Test
     void timeToLiveThatIsSetLater_reachesStoredSpaces_andAProcessWithoutItDoesNoHarm() {
         abandonCarts(new Line(processes.store), this::timed, List.of("ann"));
-        try (Spaces first = processes.start(this::withCarts).spaces()) {
+        try (Spaces first = processes.start(this::takingOverAll).spaces()) {
             first.engine.dueSpaces.round(systemMillis::get);
             until(first.engine.dueSpaces::isIdle);
         }
@@ -359,5 +362,65 @@ final class DeadlinesTest extends DeadlineScenarios {
         assertEquals(Set.of("milk"), inStore("ann").set("cart").snapshot());
         round(processes.start(this::withCarts));
         assertEquals(Set.of(), inStore("ann").set("cart").snapshot());
+    }
+
+    @Test
+    void spacesOfOtherSettings_areNotLoaded_andAreLoggedOnce() {
+        abandonCarts(new Line(processes.store), this::timed, List.of("customer/ann"));
+        abandonCarts(
+                new Line(processes.store),
+                builder -> timed(builder).timeToLive("cart", DAY.multipliedBy(999)),
+                List.of("customer/bob"));
+        abandonCarts(withoutDeadlines(), this::timed, List.of("customer/cy"));
+        Running server = processes.start(this::withCarts);
+        List<String> messages = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("org.crdt4j.spaces");
+        Level before = logger.getLevel();
+        logger.setLevel(Level.WARNING);
+        logger.setFilter(record -> !messages.add(record.getMessage()));
+        try {
+            roundsUntilCartsExpire(server);
+        } finally {
+            logger.setFilter(null);
+            logger.setLevel(before);
+        }
+
+        assertEquals(0, server.spaces().stats().loads());
+        assertEquals(
+                1,
+                messages.stream()
+                        .filter(each -> each.contains("takeOverExpiry"))
+                        .count());
+    }
+
+    private void roundsUntilCartsExpire(Running server) {
+        round(server);
+        pass(SURELY_OVER);
+        systemMillis.addAndGet(60_000);
+        round(server);
+    }
+
+    @Test
+    void takeOver_coversOnlyItsPrefixes_alsoIfTheSpacesWereInspectedBefore() {
+        List<String> all = List.of("guest/1", "customer/1", "trial/1");
+        abandonCarts(new Line(processes.store), this::timed, all);
+        round(processes.start(this::withCarts));
+
+        roundsUntilCartsExpire(processes.start(
+                builder -> withCarts(builder).takeOverExpiry("guest/").takeOverExpiry("trial/")));
+
+        assertEquals(
+                List.of(0, 1, 0),
+                all.stream().map(name -> inStore(name).set("cart").size()).toList());
+    }
+
+    @Test
+    void processThatForgets_doesNotVisitTheSpacesOfOneThatKeepsTraces() {
+        abandonCarts("ann");
+        Running forgetting = processes.start(builder -> withCarts(builder).forgetAfter(DAY));
+
+        roundsUntilCartsExpire(forgetting);
+
+        assertEquals(0, forgetting.spaces().stats().loads());
     }
 }

@@ -61,6 +61,7 @@ final class MixedServersTest extends DatabaseOfServers {
         assertEquals("[milk] {login=4711}", old.apply(database, "bob"));
 
         try (Spaces later = CartsProgram.server(database, Duration.ofDays(40))
+                .takeOverExpiry("")
                 .pollEvery(Duration.ofMillis(10))
                 .open()) {
             Waiting.untilEqual(true, () -> later.stats().loads() >= 2);

@@ -54,6 +54,11 @@ public final class HostSettings {
         return settings.parts().timesToLive();
     }
 
+    /** Returns the time after which traces are forgotten under some settings, or 0 if they stay. */
+    public static long forgetAfterMillis(ReplicaBuilder settings) {
+        return settings.parts().forgetAfterMillis();
+    }
+
     /** Returns the codec of some settings. */
     public static Codec codecOf(ReplicaBuilder settings) {
         return settings.parts().codec();

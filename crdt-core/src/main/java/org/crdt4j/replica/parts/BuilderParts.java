@@ -18,6 +18,9 @@ public interface BuilderParts {
     /** Returns the times to live, by prefix. */
     Map<String, Duration> timesToLive();
 
+    /** Returns the time after which traces are forgotten, or 0 if they stay. */
+    long forgetAfterMillis();
+
     void setRole(Role role);
 
     void setIdentities(Supplier<ReplicaId> identities);

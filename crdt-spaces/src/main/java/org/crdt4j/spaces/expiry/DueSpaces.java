@@ -47,14 +47,19 @@ public final class DueSpaces {
 
     /** Creates the visitor. The executor must have no limit, since a round waits for its visits. */
     public DueSpaces(
-            Store store, LoadedSpaces spaces, DeadlineMarks marks, Executor executor, Diagnostics diagnostics) {
+            Store store,
+            LoadedSpaces spaces,
+            DeadlineMarks marks,
+            List<String> takenOverPrefixes,
+            Executor executor,
+            Diagnostics diagnostics) {
         this.store = store;
         this.spaces = spaces;
         this.marks = marks;
         this.executor = executor;
         this.diagnostics = diagnostics;
-        inspection = new Inspection(store, marks);
-        turn = new Turn(store, marks.stamp);
+        inspection = new Inspection(store, marks, takenOverPrefixes);
+        turn = new Turn(store, marks.stamp, takenOverPrefixes);
     }
 
     /** Starts a round in the background, unless one is under way. */

@@ -3,12 +3,14 @@ package org.crdt4j.spaces.expiry;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.log.DeadlineMarks;
+import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.store.Store;
 
 /**
- * Follows the feed, and makes the spaces due whose last commit has stored no deadline for our settings. An earlier release has written them, or
- * a process with other times to live. It loads no space.
+ * Follows the feed, and finds the spaces whose last commit has stored no deadline for our settings. An earlier release has written them, or
+ * a process with other settings. They become due only if the application has named their prefix. It loads no space.
  */
 final class Inspection {
 
@@ -26,10 +28,13 @@ final class Inspection {
 
     private final Store store;
     private final DeadlineMarks marks;
+    private final List<String> takenOverPrefixes;
+    private boolean hasReported;
 
-    Inspection(Store store, DeadlineMarks marks) {
+    Inspection(Store store, DeadlineMarks marks, List<String> takenOverPrefixes) {
         this.store = store;
         this.marks = marks;
+        this.takenOverPrefixes = takenOverPrefixes;
     }
 
     /** Goes on from the position of a turn, and notes there how far it has come and when to go on. */
@@ -40,10 +45,13 @@ final class Inspection {
             List<Store.Changed> page = store.feed(turn.feedPosition, PAGE);
             for (Store.Changed changed : page) {
                 if (changed.head().position() > 0 && !changed.head().hasStamp(marks.stamp)) {
-                    if (left-- == 0) {
+                    if (takenOverPrefixes.stream().noneMatch(changed.space()::startsWith)) {
+                        reportOnce(changed.space());
+                    } else if (left-- == 0) {
                         return;
+                    } else {
+                        marks.add(store, changed.space(), changed.head().generation(), marks.now());
                     }
-                    marks.add(store, changed.space(), changed.head().generation(), marks.now());
                 }
                 turn.feedPosition = changed.position();
             }
@@ -51,6 +59,18 @@ final class Inspection {
                 turn.inspectAt = now + (marks.hasTimesToLive ? PAUSE_MILLIS : PAUSE_WITHOUT_TIMES_TO_LIVE_MILLIS);
                 return;
             }
+        }
+    }
+
+    private void reportOnce(String space) {
+        if (!hasReported) {
+            hasReported = true;
+            Diagnostics.LOGGER.log(
+                    marks.hasTimesToLive ? Level.WARNING : Level.INFO,
+                    "some spaces, such as ''{0}'', were written by an older release or with another timeToLive or forgetAfter."
+                            + " This process removes their expired data only when it opens them."
+                            + " If they belong to this service, name their prefix in takeOverExpiry(...)",
+                    space);
         }
     }
 }

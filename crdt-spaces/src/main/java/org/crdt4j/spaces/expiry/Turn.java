@@ -2,8 +2,11 @@
 package org.crdt4j.spaces.expiry;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.Store;
@@ -31,9 +34,15 @@ final class Turn {
     private byte @Nullable [] stored;
     private long endsAt;
 
-    Turn(Store store, int stamp) {
+    /** Each list of prefixes has a mark of its own, so that the inspection for a new prefix begins at the start of the feed. */
+    Turn(Store store, int stamp, List<String> takenOverPrefixes) {
         this.store = store;
-        name = String.format(Locale.ROOT, "expiry/%06x", stamp);
+        String prefixes = takenOverPrefixes.size() + " " + String.join("\n", takenOverPrefixes);
+        name = String.format(
+                Locale.ROOT,
+                "expiry/%06x/%s",
+                stamp,
+                UUID.nameUUIDFromBytes(prefixes.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Reads the mark, and returns whether no process has the turn. */

@@ -6,7 +6,7 @@
  *
  * <ul>
  *   <li>If the last commit of a space has our stamp, the space has a mark that is due no later than its next deadline. The {@code Inspection}
- *       gives a mark to the other spaces.
+ *       gives a mark to another space only if the application has taken it over.
  *   <li>A {@code Visit} deletes only marks that are due and that it has read before the log. It does so after the expiry is stored, and
  *       together with writing the next mark.
  *   <li>The {@code Turn} only saves work. Two processes may visit one space at once without harm.

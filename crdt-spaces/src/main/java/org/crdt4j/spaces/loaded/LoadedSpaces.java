@@ -111,7 +111,10 @@ public final class LoadedSpaces {
 
     private static DeadlineMarks deadlinesOf(Settings settings) {
         ReplicaBuilder replicas = settings.replica(settings.name());
-        return new DeadlineMarks(HostSettings.clock(replicas), HostSettings.timesToLive(replicas));
+        return new DeadlineMarks(
+                HostSettings.clock(replicas),
+                HostSettings.timesToLive(replicas),
+                HostSettings.forgetAfterMillis(replicas));
     }
 
     private void refreshSoon(String space) {

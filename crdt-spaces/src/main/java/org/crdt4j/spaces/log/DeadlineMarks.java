@@ -22,7 +22,8 @@ import org.crdt4j.spaces.store.Store;
  * The marks that say when a space has to be visited because its data may expire. Thread-safe.
  *
  * <p>The name of a mark is {@code due/STAMP/MILLIS}, so the marks that are due are one range of the store's index. The stamp stands for the
- * times to live, since a process with other settings would find other deadlines. The value has the time of writing, the pause after a failed
+ * settings that delete data, so a process visits only the spaces that were written with its own settings.
+ * The value has the time of writing, the pause after a failed
  * visit, and a random number. So a visit can delete the marks that it has read, and keep those that were written again meanwhile.
  */
 public final class DeadlineMarks {
@@ -53,11 +54,12 @@ public final class DeadlineMarks {
     private final String nameOfLastChange;
     private final long stepMillis;
 
-    /** Creates the marks for the wall clock of the replicas and their times to live. */
-    public DeadlineMarks(Clock clock, Map<String, Duration> timesToLive) {
+    /** Creates the marks for the wall clock of the replicas and their settings. */
+    public DeadlineMarks(Clock clock, Map<String, Duration> timesToLive, long forgetAfterMillis) {
         this.clock = clock;
         hasTimesToLive = !timesToLive.isEmpty();
-        StringBuilder rules = new StringBuilder();
+        /* Release 0.5.0 has put its stamp on the spaces of other services too. So ours differs, unless the settings delete nothing. */
+        StringBuilder rules = new StringBuilder(hasTimesToLive || forgetAfterMillis > 0 ? forgetAfterMillis + ";" : "");
         new TreeMap<>(timesToLive)
                 .forEach((name, time) -> rules.append(time.toMillis() + " " + name.length() + " " + name));
         long hash = UUID.nameUUIDFromBytes(rules.toString().getBytes(StandardCharsets.UTF_8))

@@ -28,6 +28,7 @@ public record Settings(
         Duration patience,
         Consumer<? super LostChangesException> onLost,
         boolean reclaimsRights,
+        List<String> takenOverPrefixes,
         @Nullable Duration history,
         Codec codec,
         List<Consumer<ReplicaBuilder>> configurations) {

@@ -112,6 +112,8 @@ record CrdtProperties(
      * @param patience How long loading waits for memory, and closing for a commit.
      * @param reclaimRightsAfterRestore Whether to take over the rights of bounded counters that a failover or a restore has left with earlier
      *     identities. What lost commits had sold can then be sold again.
+     * @param takeOverExpiry Prefixes of the stored spaces to which the times to live apply even if an older release or an instance with other
+     *     settings has written them. They must not cover the spaces of another service.
      * @param keepHistory Whether to keep the history of all spaces. All instances need the same setting.
      * @param keepHistoryFor Keeps the history for this time, not forever.
      * @param endpoint The WebSocket for clients.
@@ -126,6 +128,7 @@ record CrdtProperties(
             @DefaultValue("1s") Duration pollEvery,
             @DefaultValue("30s") Duration patience,
             @DefaultValue("false") boolean reclaimRightsAfterRestore,
+            @DefaultValue List<String> takeOverExpiry,
             @DefaultValue("false") boolean keepHistory,
             @Nullable Duration keepHistoryFor,
             @DefaultValue Endpoint endpoint) {}

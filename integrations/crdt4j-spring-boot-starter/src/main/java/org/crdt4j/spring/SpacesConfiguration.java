@@ -57,6 +57,7 @@ class SpacesConfiguration {
                 .pollEvery(settings.pollEvery())
                 .patience(settings.patience());
         properties.timeToLive().forEach(builder::timeToLive);
+        settings.takeOverExpiry().forEach(builder::takeOverExpiry);
         if (properties.forgetAfter() != null) {
             builder.forgetAfter(properties.forgetAfter()).replicas(replica -> replica.onLateChange(lateChanges));
         }

@@ -94,6 +94,9 @@ final class SpacesTest {
                 "crdt4j.name=shop-1",
                 "crdt4j.spaces.keep-history=true",
                 "crdt4j.spaces.memory=8MB",
+                "crdt4j.time-to-live.[basket]=30d",
+                "crdt4j.spaces.take-over-expiry=guest/",
+                "crdt4j.spaces.poll-every=50ms",
                 "crdt4j.spaces.reclaim-rights-after-restore=true",
                 "crdt4j.values.100=" + Order.class.getName());
     }
@@ -102,6 +105,7 @@ final class SpacesTest {
         JdbcStore.of(new Pool("shop.db")).createSchema().close();
         try (Spaces earlier = reader()) {
             earlier.space("concert").boundedCounter("seats").increment(100);
+            earlier.space("guest/1").set("basket").add("tea");
         }
         try (Connection connection = new Pool("shop.db").getConnection();
                 Statement statement = connection.createStatement()) {
@@ -114,6 +118,13 @@ final class SpacesTest {
         Spaces spaces = application.getBean(Spaces.class);
         assertEquals(
                 100, spaces.space("concert").boundedCounter("seats").ownRights().intValue());
+    }
+
+    @Test
+    void spaceFromBeforeTheTimeToLive_getsADeadline() {
+        try (JdbcStore store = JdbcStore.of(new Pool("shop.db"))) {
+            Application.await(() -> !store.marks("guest/1", "due/", "", 1).isEmpty());
+        }
     }
 
     @AfterAll
