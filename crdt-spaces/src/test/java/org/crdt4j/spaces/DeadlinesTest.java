@@ -423,4 +423,16 @@ final class DeadlinesTest extends DeadlineScenarios {
 
         assertEquals(0, forgetting.spaces().stats().loads());
     }
+
+    @Test
+    void deadlinesOfRelease050_areNotFollowed_ifItsServersHadDifferentSettings() {
+        abandonCarts("customer/ann", "guest/1"); // that release gave the same marks to both
+        String turn = "expiry/123456";
+        assertTrue(processes.store.mark("$crdt4j", 0, turn, null, Map.of(turn, new byte[24])));
+
+        roundsUntilCartsExpire(processes.start(builder -> withCarts(builder).takeOverExpiry("guest/")));
+
+        assertEquals(1, inStore("customer/ann").set("cart").size());
+        assertEquals(0, inStore("guest/1").set("cart").size());
+    }
 }

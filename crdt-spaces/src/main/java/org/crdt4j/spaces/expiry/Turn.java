@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class Turn {
         String prefixes = takenOverPrefixes.size() + " " + String.join("\n", takenOverPrefixes);
         name = String.format(
                 Locale.ROOT,
-                "expiry/%06x/%s",
+                DeadlineMarks.TURNS + "%06x/%s",
                 stamp,
                 UUID.nameUUIDFromBytes(prefixes.getBytes(StandardCharsets.UTF_8)));
     }

@@ -93,7 +93,7 @@ public final class LoadedSpaces {
         cache = new Cache<>(
                 new Cache.Limits(settings.idle(), Integer.MAX_VALUE, budget.memory(), settings.patience()),
                 new Loader());
-        deadlines = !settings.keepsEmptyObjects() && store.keepsDeadlines() ? deadlinesOf(settings) : null;
+        deadlines = !settings.keepsEmptyObjects() && store.keepsDeadlines() ? deadlinesOf(settings, store) : null;
         writer = new Writer(settings, leases, cache, deadlines, diagnostics, this::refreshSoon);
         reader = new Reader(store, cache, writer, threads.readers, diagnostics);
         context = new LoadedSpace.Context(
@@ -109,9 +109,10 @@ public final class LoadedSpaces {
                 writer::request);
     }
 
-    private static DeadlineMarks deadlinesOf(Settings settings) {
+    private static DeadlineMarks deadlinesOf(Settings settings, Store store) {
         ReplicaBuilder replicas = settings.replica(settings.name());
         return new DeadlineMarks(
+                store,
                 HostSettings.clock(replicas),
                 HostSettings.timesToLive(replicas),
                 HostSettings.forgetAfterMillis(replicas));
