@@ -2,17 +2,18 @@
 package org.crdt4j.net.membership;
 
 import java.util.Map;
+import java.util.function.LongPredicate;
 import org.crdt4j.net.internal.BoundedMap;
 import org.crdt4j.net.message.Identity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds replicas to certificates. The first replica that is seen with a certificate, or with a name that a certificate vouches for, is the
- * only one accepted from then on: a member can neither take the identity of another nor act under two. A renewed certificate for the same
- * name, and a new incarnation, are accepted. Not thread-safe.
+ * Binds replicas to certificates. While a replica is present, no other one is accepted with its certificate or its name, so a member cannot
+ * act under two identities. A replica keeps its name even when it is absent, so a member cannot take the identity of another. A renewed
+ * certificate for the same name, and a new incarnation, are accepted. Not thread-safe.
  *
- * <p>A certificate adds one entry, however often its holder connects, so the certificate authority limits the number of entries; beyond a
- * thousand the oldest is dropped.
+ * <p>Beyond a thousand certificates, the oldest binding is dropped. Each name remembers only its latest replica, so a member that keeps
+ * restarting does not displace the bindings of others.
  */
 public final class Bindings {
     private static final int REMEMBERED = 1000;
@@ -21,6 +22,17 @@ public final class Bindings {
     private final Map<String, Long> owners = new BoundedMap<>(2 * REMEMBERED);
 
     private final Map<Long, String> names = new BoundedMap<>(2 * REMEMBERED);
+
+    private final LongPredicate isPresent;
+
+    /**
+     * Starts without bindings.
+     *
+     * @param isPresent whether the replica with a number has neither left nor died
+     */
+    public Bindings(LongPredicate isPresent) {
+        this.isPresent = isPresent;
+    }
 
     /**
      * Checks a peer against the earlier bindings.
@@ -34,14 +46,19 @@ public final class Bindings {
             return null;
         }
         long id = peer.replica().id();
-        if (owners.getOrDefault(certificate(fingerprint), id) != id) {
-            return "its certificate was used by another replica before";
+        if (isHeldByAnother(certificate(fingerprint), id)) {
+            return "its certificate is used by another replica, which has neither left nor been found dead";
         }
-        if (owners.getOrDefault(name(peer.name()), id) != id) {
-            return "another replica was named \"" + peer.name() + "\" before";
+        if (isHeldByAnother(name(peer.name()), id)) {
+            return "another replica is named \"" + peer.name() + "\", and has neither left nor been found dead";
         }
         String known = names.get(id);
         return known == null || known.equals(peer.name()) ? null : "the replica was named \"" + known + "\" before";
+    }
+
+    private boolean isHeldByAnother(String key, long id) {
+        long owner = owners.getOrDefault(key, id);
+        return owner != id && isPresent.test(owner);
     }
 
     /**
@@ -53,12 +70,15 @@ public final class Bindings {
         if (fingerprint != null) {
             long id = peer.replica().id();
             owners.put(certificate(fingerprint), id);
-            owners.put(name(peer.name()), id);
+            Long before = owners.put(name(peer.name()), id);
+            if (before != null) {
+                names.remove(before);
+            }
             names.put(id, peer.name());
         }
     }
 
-    /** Removes the binding of a name, so that a replica that lost its storage can return with a new identity. */
+    /** Removes the binding of a name, even if its replica is present. */
     public void forget(String name) {
         Long id = owners.get(name(name));
         if (id != null) {

@@ -111,6 +111,14 @@ public final class Seeds<A> {
         }
     }
 
+    /** Makes a seed one that is only looked up, even if it leads to a single address or to none. */
+    public void neverDial(A name) {
+        Seed<A> seed = seeds.get(name);
+        if (seed != null) {
+            seed.replaced = true;
+        }
+    }
+
     /**
      * Adds an address of a member that was learned from gossip, in place of the member's previous one.
      *
@@ -199,7 +207,7 @@ public final class Seeds<A> {
     /**
      * Processes the lookup of a name that is being dialed.
      *
-     * @param found the addresses that it resolves to, at least one
+     * @param found the addresses that it resolves to
      * @param needsAll whether to try all addresses soon, even if one has a link
      * @param now the time
      * @return whether to dial the name itself; if not, this attempt is over
@@ -222,7 +230,9 @@ public final class Seeds<A> {
         seed.peer = null;
         seeds.entrySet().removeIf(entry -> isStale(entry.getKey(), entry.getValue(), name, found));
         boolean linked = !needsAll
-                && seeds.values().stream().anyMatch(other -> other.phase == Phase.LINKED && name.equals(other.name));
+                && seeds.entrySet().stream()
+                        .anyMatch(other -> other.getValue().phase == Phase.LINKED
+                                && (name.equals(other.getValue().name) || found.contains(other.getKey())));
         dialInPlaceOf(name, found, linked ? 1 : AT_ONCE, now);
         if (linked) {
             rest(seed, now);
@@ -312,6 +322,27 @@ public final class Seeds<A> {
     }
 
     /**
+     * Schedules another attempt at an address that may be a load balancer, and so may lead to another node next time.
+     *
+     * @param doublings how often the first wait is doubled; negative for no wait
+     * @param now the time
+     */
+    public void tryAgain(A address, int doublings, long now) {
+        Seed<A> seed = seeds.get(address);
+        if (seed != null) {
+            seed.phase = Phase.WAITING;
+            seed.dueAt =
+                    now + (doublings < 0 ? 0 : backoff(pace.first(), GOSSIPED_BACKOFF_FACTOR * pace.most(), doublings));
+        }
+    }
+
+    /** Returns whether an address is not being dialed because its peer has a link. */
+    public boolean isLinked(A address) {
+        Seed<A> seed = seeds.get(address);
+        return seed != null && seed.phase == Phase.LINKED;
+    }
+
+    /**
      * Notes which peer answered at an address. A learned address is removed if it belongs to another member than expected.
      *
      * @param address the address that was dialed
@@ -391,12 +422,12 @@ public final class Seeds<A> {
     private void retry(Seed<A> seed, long now) {
         long first = seed.gossiped ? pace.most() : pace.first();
         long most = seed.gossiped ? GOSSIPED_BACKOFF_FACTOR * pace.most() : pace.most();
-        long wait = most;
-        if (seed.failures < Long.SIZE - 2 && first <= most >> seed.failures) {
-            wait = first << seed.failures;
-        }
-        seed.failures++;
         seed.phase = Phase.WAITING;
-        seed.dueAt = now + wait / 2 + random.nextLong(wait / 2 + 1);
+        seed.dueAt = now + backoff(first, most, seed.failures++);
+    }
+
+    private long backoff(long first, long most, int doublings) {
+        long wait = doublings < Long.SIZE - 2 && first <= most >> doublings ? first << doublings : most;
+        return wait / 2 + random.nextLong(wait / 2 + 1);
     }
 }

@@ -21,6 +21,9 @@ sealed interface Action {
     /** Have the replica retire members that have been absent for long. */
     record Retire(List<ReplicaId> members) implements Action {}
 
+    /** Log that the node has founded a cluster, although these seeds could not be looked up. */
+    record WarnOfFounding(List<PeerAddress> unresolved) implements Action {}
+
     /** Notify the listeners. */
     record Tell(Consumer<NodeListener> event) implements Action {}
 }

@@ -2,8 +2,6 @@
 package org.crdt4j.net.node;
 
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +52,9 @@ final class Driver {
     private final Map<Link, ConnectionThreads> connections = new ConcurrentHashMap<>();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
+    /* A lookup or a connection attempt ignores interruptions, so closing does not wait for these threads. The engine refuses their result. */
+    private final Set<Thread> dialing = ConcurrentHashMap.newKeySet();
+
     private final Lock lock = new ReentrantLock();
     private final Condition timerMoved = lock.newCondition();
     private final Condition changed = lock.newCondition();
@@ -91,7 +92,11 @@ final class Driver {
         Transport.Endpoint bound = setup.transport().bind(setup.config().listen());
         endpoint = bound;
         PeerAddress told = setup.advertised() == null ? bound.address() : setup.advertised();
-        step((engine, now) -> engine.members().listensAt(told));
+        Set<PeerAddress> own = OwnAddresses.of(bound.address(), told);
+        step((engine, now) -> {
+            engine.members().listensAt(told);
+            readiness().survey().listensAt(own);
+        });
         spawn(() -> accept(bound));
         spawn(this::keepTime);
         if (participant() instanceof Participant.Real) {
@@ -145,6 +150,7 @@ final class Driver {
             changed.signalAll();
         });
         Duration patience = setup.config().timers().connect().plusSeconds(1);
+        dialing.forEach(Thread::interrupt);
         join(patience);
         listenerThread.close(patience);
     }
@@ -179,7 +185,7 @@ final class Driver {
         boolean interrupted = Thread.interrupted();
         for (Thread thread : threads) {
             long left = deadline - setup.ticker().getAsLong();
-            if (thread == Thread.currentThread() || left <= 0) {
+            if (thread == Thread.currentThread() || dialing.contains(thread) || left <= 0) {
                 continue;
             }
             try {
@@ -235,7 +241,11 @@ final class Driver {
 
     private void dial(PeerAddress seed) {
         Transport.Connection connection;
+        dialing.add(Thread.currentThread());
         try {
+            if (closing.getCount() == 0) {
+                return;
+            }
             List<PeerAddress> found = setup.transport().lookUp(seed);
             if (!found.equals(List.of(seed))
                     && !stepFor((engine, now) -> engine.peers().leadsTo(seed, found, now))) {
@@ -243,10 +253,13 @@ final class Driver {
             }
             connection = setup.transport().connect(seed, setup.config().timers().connect());
         } catch (IOException | RuntimeException e) {
-            log.unreachable(seed, e);
-            boolean isVacant = e instanceof ConnectException || e instanceof UnknownHostException;
-            step((engine, now) -> engine.peers().dialFailed(seed, isVacant, now));
+            if (closing.getCount() > 0) {
+                log.unreachable(seed, e);
+            }
+            step((engine, now) -> engine.peers().dialFailed(seed, DialFailure.of(e), now));
             return;
+        } finally {
+            dialing.remove(Thread.currentThread());
         }
         ConnectionThreads linkThreads = connected(connection, seed);
         if (linkThreads != null) {
@@ -421,6 +434,8 @@ final class Driver {
             startDialing(dial.seed());
         } else if (action instanceof Action.Retire retire) {
             spawn(() -> retire(retire.members())); // the timer must not wait for the replica
+        } else if (action instanceof Action.WarnOfFounding warning) {
+            log.founded(warning.unresolved());
         } else if (action instanceof Action.Tell) {
             notices.run();
         }

@@ -128,7 +128,7 @@ final class Engine {
 
     /** Notes that a seed did not answer. */
     void dialFailed(PeerAddress seed, long now) {
-        peers.dialFailed(seed, false, now);
+        peers.dialFailed(seed, DialFailure.OTHER, now);
     }
 
     private Link add(boolean dialed, PeerAddress remote, @Nullable PeerAddress seed, long now) {
@@ -199,6 +199,9 @@ final class Engine {
     }
 
     private void checkCredentials(Link link, Identity peer) throws RefusedException {
+        if (hasSharedCertificate(link, peer)) {
+            return;
+        }
         String objection = link.credentials.objection(peer.name(), Frame.introduction(peer));
         if (objection == null) {
             objection = peers.bindings().conflict(link.credentials.fingerprint(), peer);
@@ -206,6 +209,11 @@ final class Engine {
         if (objection != null) {
             throw new RefusedException(RejectReason.WRONG_IDENTITY, objection);
         }
+    }
+
+    private boolean hasSharedCertificate(Link link, Identity peer) {
+        String shared = config.joining().sharedCertificate();
+        return shared != null && link.credentials.objection(shared, Frame.introduction(peer)) == null;
     }
 
     private void admit(Link link, Identity peer, long attempt, long now) throws RefusedException {
@@ -228,7 +236,9 @@ final class Engine {
         link.peer = peer;
         link.established = true;
         link.liveness.established(now);
-        peers.bindings().bind(link.credentials.fingerprint(), peer);
+        if (!hasSharedCertificate(link, peer)) {
+            peers.bindings().bind(link.credentials.fingerprint(), peer);
+        }
         if (link.dialed) {
             // One digest starts an exchange in both directions; a second one from the other side would fetch everything
             // twice.
@@ -289,7 +299,7 @@ final class Engine {
         link.spare = reason == RejectReason.SPARE;
         outputs.tell(listener -> listener.rejectedBy(reason, link.remote.toString()));
         if (reason == RejectReason.SELF && link.seed != null) {
-            peers.claimsToBeSelf(link.seed);
+            peers.claimsToBeSelf(link.seed, now);
         }
         hangUp(link, now);
     }
@@ -411,7 +421,7 @@ final class Engine {
         if (link.phase == Link.Phase.OPEN) {
             peers.unlinked(link, now);
         } else if (link.phase == Link.Phase.GREETING && link.seed != null) {
-            peers.dialFailed(link.seed, false, now);
+            peers.dialFailed(link.seed, DialFailure.OTHER, now);
         }
     }
 

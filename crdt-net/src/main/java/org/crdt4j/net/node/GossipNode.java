@@ -7,9 +7,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -163,6 +165,8 @@ public final class GossipNode implements AutoCloseable {
      *   <li>if it has data from its storage, and reaches no peer that has the data.
      * </ul>
      *
+     * <p>{@link Builder#joinOnly()} rules out the first and the third case.
+     *
      * <p>A node without data waits as long as a seed is silent or refuses it. Peers of 0.1.0 and 0.2.0 count as having the data.
      *
      * @return whether it has the data
@@ -261,6 +265,9 @@ public final class GossipNode implements AutoCloseable {
         private @Nullable Transport transport;
         private @Nullable SSLContext tls;
         private @Nullable KeyRing secrets;
+        private @Nullable String sharedCertificate;
+        private @Nullable Callable<? extends Collection<String>> discovery;
+        private boolean joinOnly;
         private boolean insecure;
         private @Nullable ThreadFactory threads;
         private @Nullable RandomGenerator random;
@@ -309,6 +316,31 @@ public final class GossipNode implements AutoCloseable {
          */
         public Builder seeds(List<String> addresses) {
             addresses.stream().map(PeerAddress::parse).forEach(seeds::add);
+            return this;
+        }
+
+        /**
+         * Sets a function that returns further seeds, such as the instances in a service registry. It is called as often as a seed is
+         * {@linkplain #reconnect dialed} until the node has the data and a link to one of them, and then every 15 to 30 s by default. It runs
+         * on a thread of its own, one call at a time, and may block.
+         *
+         * <p>If it throws or returns an invalid address, the node logs a warning and founds no cluster. An empty answer means that the
+         * cluster is new; see {@link #joinOnly()}.
+         *
+         * @param function returns addresses as {@code host:port} or {@code [ipv6]:port}; this node may be among them
+         */
+        public Builder seedsFrom(Callable<? extends Collection<String>> function) {
+            discovery = Objects.requireNonNull(function, "function");
+            return this;
+        }
+
+        /**
+         * Forbids the node to found a cluster: it {@linkplain GossipNode#hasData has the data} only from a peer or from its storage. Set it
+         * once the cluster runs, because a failed lookup of the seeds looks the same as a new cluster. If all nodes have this setting and
+         * none has data, none becomes ready.
+         */
+        public Builder joinOnly() {
+            joinOnly = true;
             return this;
         }
 
@@ -391,13 +423,27 @@ public final class GossipNode implements AutoCloseable {
         /**
          * Encrypts with TLS 1.3, and requires from every peer a certificate that is signed by an authority trusted by the context. The name
          * of the replica must be among the subject alternative names of its certificate, as a DNS name or as a URI {@code crdt4j:name}. A
-         * certificate, and a name, belong to the first replica that the node has seen with it, until {@link Links#forget(String)}. Host
+         * certificate, and a name, belong to one replica until that has left or is dead; see also {@link #sharedCertificate}. Host
          * names are not checked. The node may then use any address.
          *
          * @param context initialised with a key manager and a trust manager
          */
         public Builder tls(SSLContext context) {
             tls = Objects.requireNonNull(context, "context");
+            return this;
+        }
+
+        /**
+         * Lets all nodes of a service use one certificate for {@link #tls}. A peer whose certificate has the given name is accepted as any
+         * replica, so every holder of such a certificate can act as any member. Set it on all nodes.
+         *
+         * @param name a subject alternative name of the certificate, as for {@link #tls}; a wildcard is compared as it is written
+         */
+        public Builder sharedCertificate(String name) {
+            if (name.isBlank()) {
+                throw new IllegalArgumentException("the name of the shared certificate is empty");
+            }
+            sharedCertificate = name;
             return this;
         }
 
@@ -446,6 +492,9 @@ public final class GossipNode implements AutoCloseable {
             if (transport != null && (insecure || tls != null)) {
                 throw new IllegalStateException("a custom transport handles its own encryption; leave out "
                         + (insecure ? "insecure()" : "tls()"));
+            }
+            if (sharedCertificate != null && tls == null && (transport == null || secrets != null)) {
+                throw new IllegalStateException("sharedCertificate() needs tls()");
             }
             if (secrets != null) {
                 return transport != null ? new SecretTransport(secrets, transport) : new SecretTransport(secrets);
@@ -502,17 +551,23 @@ public final class GossipNode implements AutoCloseable {
             Transport carrier = protectedTransport();
             carrier.check(listen);
             seeds.forEach(carrier::check);
+            List<PeerAddress> allSeeds = new ArrayList<>(seeds);
+            if (discovery != null) {
+                carrier = new SeedDiscovery(carrier, discovery);
+                allSeeds.add(SeedDiscovery.SEED);
+            }
             NodeConfig config = new NodeConfig(
                     cluster,
                     listen,
-                    seeds,
+                    allSeeds,
                     interval,
                     longestInterval,
                     firstReconnect,
                     longestReconnect,
                     timers,
                     limits,
-                    retireAfter);
+                    retireAfter,
+                    new Joining(!joinOnly, sharedCertificate));
             RandomGenerator source = random != null ? random : new SplittableRandom(new SecureRandom().nextLong());
             ThreadFactory factory = threads != null ? threads : Threads.platform("crdt4j-" + replica.name() + "-");
             NodeRecorder recorder = new NodeRecorder(replica.name());

@@ -66,8 +66,8 @@ public final class Links {
     }
 
     /**
-     * Removes the binding of a name to its replica. A node accepts a certificate only from the replica with which it first saw it; a
-     * replica that has lost its storage returns with a new identity, and is accepted again after this call.
+     * Lets another replica use a name and its certificate at once. Without this call, they are free when their replica has left or is
+     * dead.
      */
     public void forget(String name) {
         driver.step((engine, now) -> engine.forget(name));

@@ -87,7 +87,7 @@ final class Members {
 
     /* Only the peer can tell at which of several hosts it sees this node. */
     private static String text(PeerAddress address) {
-        boolean everywhere = address.host().equals("0.0.0.0") || address.host().equals("::");
+        boolean everywhere = OwnAddresses.isWildcard(address);
         if (address.port() == 0) {
             return "";
         }
@@ -433,6 +433,11 @@ final class Members {
     private boolean isPresent(ReplicaId member) {
         Rumour belief = membership.belief(member);
         return roster.link(member) != null || (belief != null && belief.state().isPresent());
+    }
+
+    /** Whether any incarnation of the replica with a number is present. */
+    boolean isAnyPresent(long id) {
+        return present().stream().anyMatch(member -> member.id().id() == id);
     }
 
     /** Whether a member is present and not missed. Members are declared dead one at a time, which may be slower than they are killed. */

@@ -23,7 +23,8 @@ record NodeConfig(
         Duration longestReconnect,
         NodeTimers timers,
         NodeLimits limits,
-        @Nullable Duration retireAfter) {
+        @Nullable Duration retireAfter,
+        Joining joining) {
 
     /** How many parts of answers may be sent to a peer before it acknowledges some. */
     static final int WINDOW = 16;

@@ -145,7 +145,7 @@ final class NodeLog implements NodeListener {
             case WRONG_MAGIC ->
                 ", it uses another protocol than this node; maybe only one of the two uses TLS or a secret";
             case WRONG_IDENTITY ->
-                ", the certificate of this node does not name its replica, or was used by another one";
+                ", the certificate of this node does not name its replica, or is used by another one that still counts as alive";
             default -> "";
         };
     }
@@ -178,9 +178,25 @@ final class NodeLog implements NodeListener {
 
     void unreachable(Object seed, Exception e) {
         company.unreachable(seed, e);
+        if (seed.equals(SeedDiscovery.SEED) && isNews("discovery")) {
+            LOGGER.log(Level.WARNING, name + ": the function for seeds has failed, and will be called again", e);
+        }
         LOGGER.log(
                 Level.DEBUG,
                 () -> name + ": no answer from " + seed + ": " + printable(String.valueOf(e.getMessage())));
+    }
+
+    /** Logs that the node has founded a cluster, although some seeds could not be looked up. */
+    void founded(List<PeerAddress> unresolved) {
+        List<String> seeds = unresolved.stream()
+                .map(seed -> seed.equals(SeedDiscovery.SEED) ? seed.host() : printable(seed.toString()))
+                .toList();
+        LOGGER.log(
+                Level.WARNING,
+                "{0}: founds a new cluster, although the lookup of {1} found no address. If the cluster exists already, this node"
+                        + " is ready without its data. To prevent that, set joinOnly() once the cluster runs",
+                name,
+                seeds);
     }
 
     /** Logs a failure on this node. Failures of different links are one kind: a full disk affects all of them. */

@@ -32,7 +32,7 @@ final class Peers {
     private final Counters counters;
     private final Outputs outputs;
     private final Roster<Link> roster;
-    private final Bindings bindings = new Bindings();
+    private final Bindings bindings;
     private final Quarantine quarantine;
     private final Seeds<PeerAddress> seeds;
     private final AntiEntropy antiEntropy;
@@ -51,10 +51,12 @@ final class Peers {
         roster = new Roster<>(self, config.limits().peers());
         quarantine = new Quarantine(config.timers().quarantine().toNanos());
         seeds = new Seeds<>(config.seeds(), config.seedPace(), random, now);
+        seeds.neverDial(SeedDiscovery.SEED);
         antiEntropy = new AntiEntropy(config.antiEntropyPace(), random, this::isAnswered, now);
         dissemination = new Dissemination(self.replica(), this::wake, this::send, this::roundTrip);
         members = new Members(self, config, random, counters, outputs, roster, seeds, now);
-        readiness = new Readiness(config, roster, members, outputs);
+        bindings = new Bindings(members::isAnyPresent);
+        readiness = new Readiness(config, roster, members, seeds, outputs);
         absences = config.absences();
         this.self = self.replica();
     }
@@ -156,9 +158,9 @@ final class Peers {
         seeds.linked(peer.replica(), now);
     }
 
-    /** Notes that dialing has failed, or the handshake after it; and whether that shows that no process listens there. */
-    void dialFailed(PeerAddress seed, boolean isVacant, long now) {
-        readiness.survey().failed(seed, isVacant);
+    /** Notes that dialing has failed, or the handshake after it. */
+    void dialFailed(PeerAddress seed, DialFailure failure, long now) {
+        readiness.survey().failed(seed, failure);
         ReplicaId missed = seeds.failed(seed, now);
         if (missed != null) {
             members.unreachable(missed, now);
@@ -175,10 +177,9 @@ final class Peers {
      * Processes the claim of a seed that it is this node itself. The claim may be false, so it counts only if this node has accepted a
      * connection from itself.
      */
-    void claimsToBeSelf(PeerAddress seed) {
+    void claimsToBeSelf(PeerAddress seed, long now) {
         if (metItself) {
-            seeds.isSelf(seed);
-            readiness.survey().isSelf(seed);
+            readiness.survey().ledBack(seed, now);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.membership.Roster;
+import org.crdt4j.net.membership.Seeds;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.LinkMessage.Status;
 import org.crdt4j.net.message.LinkMessage.Status.Stage;
@@ -24,6 +25,7 @@ final class Readiness {
     private final Members members;
     private final Outputs outputs;
     private final SeedSurvey survey;
+    private final boolean mayFound;
 
     /* a node with data that has this one as its seed dials it within this time */
     private final long grace;
@@ -32,13 +34,14 @@ final class Readiness {
     private boolean isRestored;
     private long aloneUntil = Long.MAX_VALUE;
 
-    Readiness(NodeConfig config, Roster<Link> roster, Members members, Outputs outputs) {
+    Readiness(NodeConfig config, Roster<Link> roster, Members members, Seeds<PeerAddress> seeds, Outputs outputs) {
         this.roster = roster;
         this.members = members;
         this.outputs = outputs;
-        survey = new SeedSurvey(config.seeds());
+        survey = new SeedSurvey(config, seeds);
+        mayFound = config.joining().mayFound();
         grace = 2 * config.longestReconnect().toNanos();
-        stage = config.seeds().isEmpty() ? Stage.HAS_DATA : Stage.WAITING;
+        stage = config.seeds().isEmpty() && mayFound ? Stage.HAS_DATA : Stage.WAITING;
     }
 
     SeedSurvey survey() {
@@ -115,31 +118,40 @@ final class Readiness {
         boolean mayGetData =
                 roster.links().stream().anyMatch(link -> link.stage == null || link.stage == Stage.HAS_DATA);
         enter(mayGetData || isRestored ? Stage.WAITING : surveyed());
-        if (mayGetData || !(isRestored || isNewCluster())) {
+        if (!mayGetData && survey.lookFurther(listening(), !mayFound, now)) {
+            outputs.deadlineMoved();
+        }
+        if (mayGetData || !(isRestored || (mayFound && isNewCluster()))) {
             aloneUntil = Long.MAX_VALUE;
         } else if (aloneUntil == Long.MAX_VALUE) {
             aloneUntil = now + grace;
             outputs.deadlineAt(aloneUntil);
         } else if (now >= aloneUntil) {
+            if (!isRestored && !survey.unresolved().isEmpty()) {
+                outputs.add(new Action.WarnOfFounding(survey.unresolved()));
+            }
             complete();
         }
     }
 
     private Stage surveyed() {
         Set<ReplicaId> present = new HashSet<>();
-        Set<PeerAddress> addresses = new HashSet<>();
         for (MemberStatus member : members.present()) {
             if (roster.link(member.id()) == null && !members.isLargeCluster()) {
                 return Stage.WAITING;
             }
             present.add(member.id());
-            PeerAddress address = member.address();
-            if (address != null) {
-                addresses.add(address);
-            }
         }
-        return survey.stage(
-                present::contains, seed -> addresses.contains(new PeerAddress(seed.hostToDial(), seed.port())));
+        return survey.stage(present::contains, listening()::contains);
+    }
+
+    private Set<PeerAddress> listening() {
+        Set<PeerAddress> addresses = new HashSet<>();
+        members.present().stream()
+                .map(MemberStatus::address)
+                .filter(Objects::nonNull)
+                .forEach(addresses::add);
+        return addresses;
     }
 
     /* A seed that refuses connections may be behind a broken proxy, so only the first seed goes on without it. */

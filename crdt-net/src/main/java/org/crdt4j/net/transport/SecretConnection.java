@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.transport;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.security.SecureRandom;
 import org.crdt4j.net.message.Frame;
@@ -57,10 +58,15 @@ final class SecretConnection implements Transport.Connection {
         }
         FrameDecoder decoder = new FrameDecoder(STEP_LIMIT);
         byte[] piece = new byte[STEP_LIMIT];
+        boolean hasBegun = dialed;
         while (!handshake.isDone()) {
             LinkMessage message = decoder.next();
             if (message == null) {
                 int count = carrier.read(piece);
+                if (count < 0 && !hasBegun) {
+                    throw new EOFException("the other side sent nothing, like a health check");
+                }
+                hasBegun = true;
                 if (count < 0) {
                     throw new RefusedException(RejectReason.TRUNCATED, "the connection ended within the handshake");
                 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.transport;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.AlgorithmConstraints;
@@ -64,6 +65,9 @@ final class TlsConnection implements Transport.Connection {
             return credentials;
         } catch (SSLException e) {
             tcp.finish();
+            if (!dialed && begun == null && e.getCause() instanceof EOFException ended) {
+                throw ended; // a health check closes its connection before the first message
+            }
             throw TlsRefusal.of(e, begun);
         } catch (GeneralSecurityException e) {
             tcp.finish();

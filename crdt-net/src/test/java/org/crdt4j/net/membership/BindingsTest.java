@@ -4,13 +4,16 @@ package org.crdt4j.net.membership;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.util.HashSet;
+import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.message.Identity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class BindingsTest {
-    private final Bindings bindings = new Bindings();
+    private final Set<Long> gone = new HashSet<>();
+    private final Bindings bindings = new Bindings(id -> !gone.contains(id));
 
     private static Identity peer(String name, long id, int incarnation) {
         return new Identity("c", new ReplicaId(id, incarnation), name, 5);
@@ -34,6 +37,15 @@ final class BindingsTest {
         assertNotNull(bindings.conflict("other", peer("oslo", 2, 0)), "the name of another");
         assertNotNull(bindings.conflict("other", peer("rome", 1, 0)), "the identity of another");
         assertNull(bindings.conflict("other", peer("rome", 2, 0)));
+    }
+
+    @Test
+    void certificateAndNameOfAReplicaThatIsGone_areFree_butNotItsIdentity() {
+        gone.add(1L);
+        assertNotNull(bindings.conflict("other", peer("rome", 1, 0)));
+        assertNull(bindings.conflict("print", peer("oslo", 2, 0)));
+        bindings.bind("print", peer("oslo", 2, 0));
+        assertNotNull(bindings.conflict("print", peer("oslo", 1, 0)), "its successor is alive");
     }
 
     @Test

@@ -3,17 +3,23 @@ package org.crdt4j.net.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.Transport;
@@ -33,6 +39,7 @@ final class ReadinessTest {
     private static final Duration A_WHILE = Duration.ofMillis(200);
 
     private static final String SERVICE = "service:7400";
+    private static final String BALANCER = "balancer:7400";
 
     private final List<GossipNode> nodes = new ArrayList<>();
     private final Network network = new Network();
@@ -43,8 +50,14 @@ final class ReadinessTest {
         final List<PeerAddress> listed = new CopyOnWriteArrayList<>();
         final Set<String> silent = ConcurrentHashMap.newKeySet();
 
+        /** Picks the host for the next connection to the load balancer. */
+        volatile Supplier<String> balancer = () -> "none";
+
         @Override
-        public List<PeerAddress> lookUp(PeerAddress address) {
+        public List<PeerAddress> lookUp(PeerAddress address) throws IOException {
+            if (address.host().equals("unknown")) {
+                throw new UnknownHostException(address.host());
+            }
             return address.toString().equals(SERVICE) ? List.copyOf(listed) : List.of(address);
         }
 
@@ -55,7 +68,9 @@ final class ReadinessTest {
 
         @Override
         public Connection connect(PeerAddress address, Duration timeout) throws IOException {
-            PeerAddress host = lookUp(address).get(0);
+            PeerAddress host = address.toString().equals(BALANCER)
+                    ? new PeerAddress(balancer.get(), 7400)
+                    : lookUp(address).get(0);
             if (silent.contains(host.host())) {
                 throw new SocketTimeoutException("connect timed out");
             }
@@ -72,14 +87,24 @@ final class ReadinessTest {
     }
 
     private GossipNode start(Replica replica, String... seeds) {
-        GossipNode node = GossipNode.builder(replica)
+        return start(builder(replica).seeds(seeds));
+    }
+
+    private GossipNode.Builder builder(String name) {
+        return builder(Replica.builder(name).open());
+    }
+
+    private GossipNode.Builder builder(Replica replica) {
+        return GossipNode.builder(replica)
                 .transport(network)
                 .listen(replica.name(), 7400)
-                .seeds(seeds)
                 .timers(LiveNodes.PATIENT)
                 .interval(Duration.ofMillis(10), Duration.ofMillis(50))
-                .reconnect(Duration.ofMillis(5), Duration.ofMillis(10))
-                .start();
+                .reconnect(Duration.ofMillis(5), Duration.ofMillis(10));
+    }
+
+    private GossipNode start(GossipNode.Builder builder) {
+        GossipNode node = builder.start();
         nodes.add(node);
         return node;
     }
@@ -182,6 +207,102 @@ final class ReadinessTest {
             }
             running = next;
         }
+    }
+
+    @Test
+    void loadBalancerThatLeadsBack_isTriedAgainBeforeTheNodeIsReady() throws InterruptedException {
+        start("old").replica().counter("sold").increment(42);
+        AtomicInteger turn = new AtomicInteger();
+        network.balancer = () -> turn.incrementAndGet() < SeedSurvey.ATTEMPTS ? "new" : "old";
+        GossipNode node = start("new", BALANCER);
+        assertGetData(node);
+        assertEquals(42, node.replica().counter("sold").value());
+    }
+
+    @Test
+    void onlyNodeBehindALoadBalancer_foundsTheCluster_andKeepsLooking() throws InterruptedException {
+        network.balancer = () -> "first";
+        GossipNode node = start("first", BALANCER);
+        assertGetData(node);
+        start("second");
+        network.balancer = () -> "second";
+        assertTrue(node.awaitPeers(1, TIMEOUT));
+    }
+
+    @Test
+    void loadBalancerThatLeadsToAnEmptyNode_isTriedAgain() throws InterruptedException {
+        start("old").replica().counter("sold").increment(42);
+        GossipNode empty = start("empty", "down:7400");
+        AtomicInteger turn = new AtomicInteger();
+        network.balancer = () -> turn.incrementAndGet() < 5 ? "empty" : "old";
+        assertGetData(start("new", BALANCER), empty);
+        assertEquals(42, empty.replica().counter("sold").value());
+    }
+
+    @Test
+    void newNodesBehindALoadBalancer_foundOneCluster() throws InterruptedException {
+        AtomicInteger turn = new AtomicInteger();
+        network.balancer = () -> "pod" + turn.incrementAndGet() % 3;
+        GossipNode first = start("pod0", BALANCER);
+        assertGetData(first, start("pod1", BALANCER), start("pod2", BALANCER));
+        assertTrue(first.awaitPeers(2, TIMEOUT));
+    }
+
+    @Test
+    void foundingAfterAFailedLookup_isWarnedOf() throws InterruptedException {
+        try (CapturedLog log = new CapturedLog()) {
+            assertGetData(start("sure", "sure:7400", "down:7400"));
+            assertGetData(start("unsure", "unsure:7400", "unknown:7400"));
+            assertTrue(log.await("unsure: founds a new cluster", "unknown:7400"));
+            assertEquals(List.of(), log.with("founds", "down:7400"));
+        }
+    }
+
+    @Test
+    void nodeThatOnlyJoins_waitsForAFounder() throws InterruptedException {
+        assertFalse(start(builder("seedless").joinOnly()).hasData());
+        GossipNode node = start(builder("a").seeds("a:7400", "unknown:7400").joinOnly());
+        assertFalse(node.awaitData(A_WHILE));
+        assertGetData(start("founder", "founder:7400", "a:7400"), node);
+    }
+
+    @Test
+    void functionForSeeds_isCalledAgainAfterAFailure_andWhileTheNodeRuns() throws InterruptedException {
+        start("old").replica().counter("sold").increment(42);
+        AtomicReference<List<String>> registered = new AtomicReference<>(List.of("not an address"));
+        try (CapturedLog log = new CapturedLog()) {
+            GossipNode node = start(builder("new").seedsFrom(registered::get));
+            assertTrue(log.await("new: the function for seeds has failed"));
+            assertFalse(node.awaitData(A_WHILE));
+            registered.set(List.of("unknown:7400", "old:7400"));
+            assertGetData(node);
+            assertEquals(42, node.replica().counter("sold").value());
+            start("later");
+            registered.set(List.of("later:7400"));
+            assertTrue(node.awaitPeers(2, TIMEOUT));
+        }
+    }
+
+    @Test
+    void functionThatKnowsNoOtherNode_meansANewCluster() throws InterruptedException {
+        try (CapturedLog log = new CapturedLog()) {
+            assertGetData(start(builder("listed").seedsFrom(() -> List.of("listed:7400"))));
+            assertGetData(start(builder("first").seedsFrom(List::of)));
+            assertTrue(log.await("first: founds a new cluster", "the function for seeds"));
+        }
+    }
+
+    @Test
+    void closing_doesNotWaitForALookup() {
+        CompletableFuture<Boolean> asked = new CompletableFuture<>();
+        CompletableFuture<List<String>> answer = new CompletableFuture<>();
+        GossipNode node = start(builder("a").seedsFrom(() -> {
+            asked.complete(true);
+            return answer.join();
+        }));
+        asked.join();
+        assertTimeout(Duration.ofMinutes(1), node::close);
+        answer.complete(List.of());
     }
 
     @Test

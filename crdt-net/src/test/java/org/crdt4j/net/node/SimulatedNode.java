@@ -58,7 +58,8 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 Duration.ofSeconds(1),
                 NodeTimers.standard(),
                 cluster.limits,
-                Duration.ofHours(1));
+                Duration.ofHours(1),
+                Joining.STANDARD);
         Identity identity = new Identity("sim", replica.id(), replica.name(), cluster.random.nextLong());
         engine = new Engine(identity, config, cluster.random.split(), new Counters(), cluster.now);
         replica.onPush(body -> step(engine -> engine.push(body, cluster.now)));

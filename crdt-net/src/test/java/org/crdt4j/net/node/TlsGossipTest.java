@@ -135,8 +135,7 @@ final class TlsGossipTest extends LiveNodes {
     @Test
     void sameCertificateWithAnotherReplica_isRefused_untilItIsForgotten() throws Exception {
         Transport shared = of("raw-66", "raw-67");
-        RawPeer.greeted(shared, address, 66).close();
-        assertTrue(events.awaitUnlinked(66, 1));
+        RawPeer holder = RawPeer.greeted(shared, address, 66);
         // The same name, but a new identity; the same certificate under another name.
         Identity renamed = new Identity("crdt4j", ReplicaId.of(67), "raw-66", 5);
         for (Identity identity : new Identity[] {renamed, RawPeer.identity(67)}) {
@@ -148,6 +147,45 @@ final class TlsGossipTest extends LiveNodes {
         node.links().forget("raw-66");
         RawPeer.greeted(shared, address, 67).close();
         assertTrue(events.awaitUnlinked(67, 1));
+        holder.close();
+    }
+
+    @Test
+    void certificateOfANodeThatHasLeftOrIsDead_isFree() throws Exception {
+        Transport reused = of("replica-3", "replica-4", "replica-5");
+        NodeTimers quick = PATIENT.withProbe(Duration.ofMillis(20), Duration.ofHours(1));
+        GossipNode stays =
+                start(builder(new FakeReplica(6)).transport(of("replica-6")).timers(quick));
+        GossipNode leaves = start(builder(new FakeReplica(3)).transport(reused), stays);
+        assertTrue(leaves.awaitPeers(1, TIMEOUT));
+        leaves.leave();
+        GossipNode dies = start(builder(new FakeReplica(4)).transport(reused), stays);
+        assertTrue(dies.awaitPeers(1, TIMEOUT));
+        dies.close();
+        assertTrue(start(builder(new FakeReplica(5)).transport(reused), stays).awaitPeers(1, TIMEOUT));
+    }
+
+    @Test
+    void sharedCertificate_admitsAllItsHolders_andNoOtherService() throws Exception {
+        Transport orders = of("orders");
+        Events seen = new Events();
+        GossipNode first = start(builder(new FakeReplica(3))
+                .transport(orders)
+                .sharedCertificate("orders")
+                .listener(seen));
+        start(builder(new FakeReplica(4)).transport(orders).sharedCertificate("orders"), first);
+        start(builder(new FakeReplica(5)).transport(orders).sharedCertificate("orders"), first);
+        assertTrue(first.awaitPeers(2, TIMEOUT));
+        start(builder(new FakeReplica(6)).transport(of("billing")).sharedCertificate("orders"), first);
+        assertTrue(seen.awaitRejected(RejectReason.WRONG_IDENTITY, 1));
+        assertEquals(2, first.peers().size());
+    }
+
+    @Test
+    void sharedCertificateWithoutTls_isRefused() {
+        assertThrows(
+                IllegalStateException.class,
+                GossipNode.builder(new FakeReplica(3)).sharedCertificate("orders")::start);
     }
 
     @Test

@@ -138,6 +138,12 @@ class ReplicaConfiguration {
         if (settings.retireManually()) {
             builder.retireManually();
         }
+        if (settings.joinOnly()) {
+            builder.joinOnly();
+        }
+        if (settings.sharedCertificate() != null) {
+            builder.sharedCertificate(settings.sharedCertificate());
+        }
         if (settings.advertise() != null) {
             PeerAddress advertised = PeerAddress.parse(settings.advertise());
             builder.advertise(advertised.host(), advertised.port());

@@ -61,6 +61,32 @@ final class SslBundleTest {
         }
     }
 
+    @Test
+    void instancesWithOneName_shareACertificate_andOneThatOnlyJoinsWaits(@TempDir Path directory) throws Exception {
+        KeyStore shared = keys(directory.resolve("shared"));
+        BUNDLES.registerBundle("shared", bundle(shared, shared));
+        try (ConfigurableApplicationContext application = Application.start(
+                        Secured.class,
+                        "crdt4j.name=pod",
+                        "crdt4j.node.ssl-bundle=shared",
+                        "crdt4j.node.shared-certificate=shop",
+                        "crdt4j.node.join-only=true",
+                        "crdt4j.node.catch-up-timeout=1ms");
+                Replica replica = Replica.builder("pod").open()) {
+            GossipNode node = application.getBean(GossipNode.class);
+            assertFalse(node.hasData());
+            try (GossipNode founder = GossipNode.builder(replica)
+                    .tls(bundle(shared, shared).createSslContext())
+                    .sharedCertificate("shop")
+                    .seeds(node.address().toString())
+                    .reconnect(Duration.ofMillis(10), Duration.ofMillis(20))
+                    .start()) {
+                assertTrue(node.awaitData(Duration.ofMinutes(1)));
+                assertTrue(founder.hasData());
+            }
+        }
+    }
+
     private static SslBundle bundle(KeyStore own, KeyStore trusted) {
         return SslBundle.of(SslStoreBundle.of(own, PASSWORD, trusted), SslBundleKey.of(PASSWORD));
     }
