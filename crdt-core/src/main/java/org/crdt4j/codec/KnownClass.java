@@ -3,8 +3,10 @@ package org.crdt4j.codec;
 
 import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.Shrinking;
 import org.crdt4j.platform.Reflection;
@@ -25,6 +27,11 @@ sealed interface KnownClass extends ValueFormat<Object> permits EnumClass, Recor
     /** Returns the positions of its parts; empty if they are not stored by position. */
     default Optional<ClassLayout> layout() {
         return Optional.empty();
+    }
+
+    /** Returns for each component or field of a value why a collection in it could not be given its declared class again. */
+    default List<String> problemsOf(Object value, Predicate<Class<?>> isRegistered) {
+        return List.of();
     }
 
     /** Determines the format of a class. */

@@ -3,6 +3,7 @@ package org.crdt4j.codec;
 
 import java.util.function.Function;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.internal.CollectionClasses;
 
 /** A class for which the application converts instances to a value that can be stored. */
 record OwnClass(int id, Class<?> type, Function<Object, ?> writer, Function<Object, ?> reader) implements KnownClass {
@@ -55,7 +56,7 @@ record OwnClass(int id, Class<?> type, Function<Object, ?> writer, Function<Obje
         }
         Object value;
         try {
-            value = reader.apply(stored);
+            value = instanceOf(stored);
         } catch (RuntimeException refusal) {
             throw Refusals.refused(this, "is refused by the reader here", refusal);
         }
@@ -63,5 +64,21 @@ record OwnClass(int id, Class<?> type, Function<Object, ?> writer, Function<Obje
             throw Refusals.changed(this, "became something else: the reader has given " + value);
         }
         return value;
+    }
+
+    /* The compiler gives the reader the class that the writer returns, such as ArrayList. That class is not known at run time. */
+    private Object instanceOf(Object stored) {
+        try {
+            return reader.apply(stored);
+        } catch (ClassCastException mismatch) {
+            for (Object copy : CollectionClasses.usualCopiesOf(stored)) {
+                try {
+                    return reader.apply(copy);
+                } catch (ClassCastException otherClass) {
+                    // the reader may take the next class
+                }
+            }
+            throw mismatch;
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.crdt4j.codec.kryo.PlainObjects;
 import org.crdt4j.internal.RecordType;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A plain class, stored field by field with Kryo; {@code firstNames} are the fields in that order, as they were first named. */
 record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firstNames) implements KnownClass {
+
+    /* The objects that were decoded or accepted. A state that holds one stays writable, whatever its transient fields get later. */
+    private static final InstanceNotes<Boolean> COMPLETE = new InstanceNotes<>();
 
     static PlainClass of(Class<?> type, int id, @Nullable ClassHistory history) {
         if (VirtualMachine.isAndroid()) {
@@ -118,6 +122,15 @@ record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firs
     @Override
     public void write(Object value, ValueWriter out) {
         out.bytes().writeCounted(objects.write(value, out::encodeOwnPart));
+        if (objects.mayWriteMoreThanItsFields() && COMPLETE.of(value) == null) {
+            objects.checkFieldsAreAll(value);
+            COMPLETE.keep(value, true);
+        }
+    }
+
+    @Override
+    public List<String> problemsOf(Object value, Predicate<Class<?>> isRegistered) {
+        return objects.problemsOf(value, isRegistered);
     }
 
     @Override
@@ -127,6 +140,9 @@ record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firs
         int start = bytes.position();
         Object object = objects.read(bytes.bytes(), start, start + length, in::readOwnPartWithin);
         bytes.seek(start + length);
+        if (objects.mayWriteMoreThanItsFields()) {
+            COMPLETE.keep(object, true);
+        }
         return object;
     }
 }

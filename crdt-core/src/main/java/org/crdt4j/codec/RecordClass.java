@@ -8,7 +8,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.codec.Remainders.Remainder;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.internal.RecordType;
@@ -23,7 +25,9 @@ record RecordClass(
         Class<?> type,
         RecordType description,
         List<RecordPlace> places,
-        @Nullable PlainClass formerly) implements KnownClass {
+        List<RecordPlace> checkedPlaces,
+        @Nullable PlainClass formerly)
+        implements KnownClass {
 
     /* Trailing components that were added later are left out if they have their default value. So a value that an older version can
      * represent has the same bytes as when that version writes it, and equal states have equal bytes, whichever version writes them. */
@@ -37,7 +41,12 @@ record RecordClass(
                 : ClassHistory.start(description.names().toArray(new String[0]));
         List<RecordPlace> places = RecordPlace.of(type, description, known);
         return new RecordClass(
-                id, type, description, places, description.isDataClass() ? PlainClass.formerly(type, id, known) : null);
+                id,
+                type,
+                description,
+                places,
+                places.stream().filter(RecordPlace::hasSpecificCollections).toList(),
+                description.isDataClass() ? PlainClass.formerly(type, id, known) : null);
     }
 
     @Override
@@ -92,6 +101,15 @@ record RecordClass(
             bytes.charge(remainder.items());
         }
         bytes.insertVarint(start, count);
+    }
+
+    @Override
+    public List<String> problemsOf(Object value, Predicate<Class<?>> isRegistered) {
+        return checkedPlaces.isEmpty()
+                ? List.of()
+                : checkedPlaces.stream()
+                        .flatMap(place -> Stream.ofNullable(place.problemOf(value, isRegistered)))
+                        .toList();
     }
 
     /* added components are last */

@@ -4,6 +4,7 @@ package org.crdt4j.codec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -14,6 +15,7 @@ import org.crdt4j.internal.Conversions;
 import org.crdt4j.internal.InlineClasses;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.internal.StorableTypes;
 import org.crdt4j.platform.ArrayComparison;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,7 @@ final class RecordPlace {
     private final Part part;
     private final int index;
     private final @Nullable RecordPart component;
-    private final Class<?> held;
+    private final CollectionConverter collections;
     private final @Nullable Conversion conversion;
     private final @Nullable Object absent;
     private volatile byte @Nullable [] standIn;
@@ -38,7 +40,7 @@ final class RecordPlace {
         this.part = part;
         this.index = index;
         this.component = component;
-        this.held = component == null ? Object.class : Boxes.of(component.type());
+        this.collections = CollectionConverter.of(component == null ? Object.class : component.genericType());
         this.conversion = component == null ? null : Conversions.of(component.genericType());
         this.absent = absentIn(part, component);
     }
@@ -130,7 +132,23 @@ final class RecordPlace {
                 return;
             }
         }
-        out.writeOwnPart(stored(value, out.classes()));
+        try {
+            out.writeOwnPart(stored(value, out.classes()));
+        } catch (IllegalArgumentException refusal) {
+            throw StorableTypes.refusal(toString(), refusal);
+        }
+    }
+
+    /** Returns whether this component may hold a collection that cannot be read again. */
+    boolean hasSpecificCollections() {
+        return collections.isNeeded();
+    }
+
+    /** Returns why a collection in this component of a record could not be read again, or null. */
+    @Nullable
+    String problemOf(Object record, Predicate<Class<?>> isRegistered) {
+        String problem = collections.problemOf(valueOf(record), isRegistered);
+        return problem == null ? null : problem + " (in " + this + ")";
     }
 
     private @Nullable Object stored(@Nullable Object value, ValueClasses classes) {
@@ -146,7 +164,7 @@ final class RecordPlace {
             return;
         }
         try {
-            Object shown = conversion.shown(stored);
+            Object shown = collections.convert(conversion.shown(stored));
             components[index] = shown;
             if (!Contents.areSame(stored, stored(shown, in.classes()))) {
                 otherForms.add(new OtherForm(this, shown, stored));
@@ -181,9 +199,7 @@ final class RecordPlace {
     boolean read(@Nullable Object[] components, ValueReader in) {
         if (index >= 0) {
             Object value = in.readOwnPart();
-            components[index] = component == null || value == null || held.isInstance(value)
-                    ? value
-                    : CollectionConverter.to(component.genericType(), held, value);
+            components[index] = value == null || conversion != null ? value : collections.convert(value);
             return true;
         }
         int start = in.bytes().position();

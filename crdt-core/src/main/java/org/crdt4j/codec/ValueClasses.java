@@ -12,9 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
@@ -41,6 +44,7 @@ final class ValueClasses {
     private final Set<Map.Entry<Integer, List<String>>> ignoredOrders;
     private final @Nullable IntConsumer onRead;
     private final DeclaredChanges declaredChanges = new RegisteredChanges(byClass, remainders);
+    private final Predicate<Class<?>> isRegistered = declaredChanges::isRegistered;
 
     /* the reasons for unknown values that have been logged */
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
@@ -265,7 +269,27 @@ final class ValueClasses {
                 throw new IllegalStateException("has just been known: " + classOf(value));
             }
             out.bytes().writeVarint(known.id());
+            int start = out.bytes().size();
             known.write(value, out);
+            List<String> problems = known.problemsOf(value, isRegistered);
+            if (!problems.isEmpty()) {
+                byte[] written = out.bytes().takeFrom(start);
+                out.bytes().write(written);
+                checkRestored(known, value, new ByteReader(written, out.bytes().limits()), problems);
+            }
+        }
+
+        /* A constructor may create the collections that the codec cannot. The decoded value then has the same ones as the original. */
+        private void checkRestored(KnownClass known, Object value, ByteReader written, List<String> problems) {
+            Object copy;
+            try {
+                copy = known.read(new ValueReader(written, ValueClasses.this));
+            } catch (IncompatibleTypeException unreadable) {
+                throw new IllegalArgumentException(problems.get(0), unreadable);
+            }
+            if (!known.problemsOf(copy, isRegistered).equals(problems) || !Contents.areSame(value, copy)) {
+                throw new IllegalArgumentException(problems.get(0));
+            }
         }
 
         @Override

@@ -439,7 +439,7 @@ final class Component {
         boolean mayBeComputed = hasOtherKotlinDefault(record, 0); // the next read could then give another value
         if ((isDefault && !hasOtherKind) || mayBeComputed) {
             Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
-            places.get(0).document().admit(stored);
+            field.form().admit(places.get(0).document(), stored);
             Runnable edit = () -> Copies.assignInitial(places.get(0), history.earlyName(), stored);
             edits.add(mayBeComputed ? edit : new DefaultEdit(edit));
         }

@@ -323,7 +323,7 @@ final class FieldForm {
             Object replaced = form.isConverted() ? place.storedValue() : null;
             stored = StoredParts.ofOne(form, replaced == null ? List.of() : List.of(replaced), after);
         }
-        place.document().admit(stored);
+        form.admit(place.document(), stored);
         return () -> place.assign(stored);
     }
 
@@ -337,7 +337,7 @@ final class FieldForm {
         }
         Object stored = StoredParts.of(form, form.isConverted() ? place.values() : Set.of(), new ArrayList<>(after))
                 .get(0);
-        place.document().admit(stored);
+        form.admit(place.document(), stored);
         return () -> place.assignMultiValue(stored);
     }
 
@@ -358,7 +358,7 @@ final class FieldForm {
             }
         }
         for (Object stored : StoredParts.of(form, replaced, added)) {
-            place.document().admit(stored);
+            form.admit(place.document(), stored);
             edits.add(() -> place.add(stored));
         }
         replaced.forEach(stored -> edits.add(() -> place.remove(stored)));
@@ -376,7 +376,9 @@ final class FieldForm {
                 : present.storedFormOf(changed);
         Set<Object> known = new HashSet<>();
         old.forEach(item -> known.add(Contents.keyOf(item)));
-        now.stream().filter(item -> !known.contains(Contents.keyOf(item))).forEach(place.document()::admit);
+        now.stream()
+                .filter(item -> !known.contains(Contents.keyOf(item)))
+                .forEach(item -> form.admit(place.document(), item));
         return kind == Kind.LIST
                 ? () -> place.updateList(list -> list.edit(old, now))
                 : () -> place.updateMovableList(list -> list.edit(old, now));

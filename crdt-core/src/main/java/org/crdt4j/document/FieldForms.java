@@ -77,7 +77,7 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
     }
 
     private FieldForm formOf(Kind kind, Type content) {
-        ValueForm form = ValueForm.of(content, changes);
+        ValueForm form = ValueForm.of(content, changes, advice.subject());
         Class<?> type = form.type();
         switch (kind) {
             case SET, MULTI_VALUE, LIST, MOVABLE_LIST -> {

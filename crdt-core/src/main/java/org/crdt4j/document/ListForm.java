@@ -37,7 +37,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
 
     private FieldForm formerForm(Kind kind) {
         ValueForm value = item.form();
-        ValueForm list = new ValueForm(List.class, List.class, value, List.of(), null, value.changes(), null);
+        ValueForm list = value.inList();
         return new FieldForm(kind, kind == Kind.REGISTER ? list : value, null, null);
     }
 

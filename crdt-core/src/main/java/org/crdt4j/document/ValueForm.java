@@ -24,6 +24,7 @@ import org.crdt4j.internal.CollectionConverter;
 import org.crdt4j.internal.Conversion;
 import org.crdt4j.internal.Conversions;
 import org.crdt4j.internal.Shrinking;
+import org.crdt4j.internal.StorableTypes;
 import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param constants the names of the constants of an enum
  * @param changes what the codec declares about the classes of the application
  * @param conversion converts a value that is neither a list nor a set; null if it needs none
+ * @param collections gives the collections in a value their declared classes
+ * @param component names the component in a refusal; null if the value belongs to none
  */
 record ValueForm(
         Type declared,
@@ -47,21 +50,58 @@ record ValueForm(
         List<ValueForm> entry,
         @Nullable ConstantNames constants,
         DeclaredChanges changes,
-        @Nullable Conversion conversion) {
+        @Nullable Conversion conversion,
+        CollectionConverter collections,
+        @Nullable String component) {
 
     static ValueForm of(Type declared, DeclaredChanges changes) {
+        return of(declared, changes, null);
+    }
+
+    static ValueForm of(Type declared, DeclaredChanges changes, @Nullable String component) {
         Class<?> type = rawClass(declared);
         boolean isCollection = type == List.class || type == Set.class || type == Collection.class;
         return new ValueForm(
                 declared,
                 MethodType.methodType(type).wrap().returnType(),
-                isCollection ? of(argument(declared, 0), changes) : null,
+                isCollection ? of(argument(declared, 0), changes, component) : null,
                 type == Map.class
                         ? List.of(of(argument(declared, 0), changes), of(argument(declared, 1), changes))
                         : List.of(),
                 type.isEnum() ? new ConstantNames(type, changes.constantsOf(type)) : null,
                 changes,
-                isCollection ? null : Conversions.of(TypeArgument.plain(declared)));
+                isCollection ? null : Conversions.of(TypeArgument.plain(declared)),
+                CollectionConverter.of(TypeArgument.plain(declared)),
+                component);
+    }
+
+    /** Returns the form of a list of such values. */
+    ValueForm inList() {
+        return new ValueForm(
+                List.class,
+                List.class,
+                this,
+                List.of(),
+                null,
+                changes,
+                null,
+                CollectionConverter.of(List.class),
+                component);
+    }
+
+    /** Refuses a stored form that could not be sent, or not be read as the declared type again. */
+    void admit(Document document, Object stored) {
+        try {
+            document.admit(stored);
+        } catch (IllegalArgumentException refusal) {
+            throw component == null ? refusal : StorableTypes.refusal(component, refusal);
+        }
+        /* A document without a codec does not know which classes will be registered. */
+        String problem =
+                changes.equals(DeclaredChanges.NONE) ? null : collections.problemOf(stored, changes::isRegistered);
+        if (problem != null) {
+            throw new IllegalArgumentException(problem + " (in " + component + ")");
+        }
     }
 
     /** Returns whether a value or its elements have a conversion, so that reading may give an {@link InvalidValue}. */
@@ -149,7 +189,7 @@ record ValueForm(
             return Optional.of(exact(number));
         }
         if (!type.isInstance(stored)) {
-            Object converted = CollectionConverter.to(TypeArgument.plain(declared), type, stored);
+            Object converted = collections.convert(stored);
             if (type.isInstance(converted)) {
                 return Optional.of(converted);
             }
@@ -159,7 +199,7 @@ record ValueForm(
                             + " class changes");
         }
         if (element == null) {
-            return Optional.of(entry.isEmpty() ? stored : resized(stored));
+            return Optional.of(collections.convert(entry.isEmpty() ? stored : resized(stored)));
         }
         Collection<?> parts = (Collection<?>) stored;
         Collection<Object> shown = element.shownOf(parts, where);
@@ -170,13 +210,7 @@ record ValueForm(
 
     /** Returns whether reading may copy a collection into a specific class, such as {@code ArrayList}. */
     boolean isCopiedToItsClass() {
-        if (element != null) {
-            return element.isCopiedToItsClass();
-        }
-        return entry.isEmpty()
-                && (Collection.class.isAssignableFrom(type)
-                        || Map.class.isAssignableFrom(type)
-                        || Map.Entry.class.isAssignableFrom(type));
+        return collections.makesCopies();
     }
 
     /* If the record declares a class that the codec lacks, an unknown value is a mistake here, and not a value of a later version. */

@@ -232,7 +232,7 @@ public final class Contents {
         return readers.isEmpty() ? OPAQUE : new Parts(readers, areAll && each == Object.class, false);
     }
 
-    private static @Nullable Object valueOf(Field field, Object instance) {
+    static @Nullable Object valueOf(Field field, Object instance) {
         try {
             return field.get(instance);
         } catch (IllegalAccessException impossible) {

@@ -5,8 +5,10 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,30 @@ public record GenericType(Type raw, List<Type> arguments) implements Parameteriz
                             .toList());
         }
         return arguments.getOrDefault(type, type);
+    }
+
+    /** Returns the type of a member with the arguments of its owner in the place of their parameters. */
+    static Type resolvedIn(Type member, Type owner) {
+        List<Type> given = argumentsOf(owner);
+        Type[] parameters = classOf(owner).getTypeParameters();
+        Map<Type, Type> arguments = new HashMap<>();
+        for (int index = 0; index < Math.min(given.size(), parameters.length); index++) {
+            arguments.put(parameters[index], given.get(index));
+        }
+        return resolved(withoutWildcards(member), arguments);
+    }
+
+    /** Returns a supertype with the arguments that a type passes to it, such as {@code Iterable<String>} for {@code List<String>}. */
+    public static Type asSupertype(Type type, Class<?> wanted) {
+        Class<?> raw = classOf(type);
+        if (raw == wanted) {
+            return type;
+        }
+        return Stream.concat(Stream.ofNullable(raw.getGenericSuperclass()), Stream.of(raw.getGenericInterfaces()))
+                .filter(parent -> wanted.isAssignableFrom(classOf(parent)))
+                .findFirst()
+                .map(parent -> asSupertype(resolvedIn(parent, type), wanted))
+                .orElse(wanted);
     }
 
     @Override

@@ -48,7 +48,11 @@ final class NamedForms {
         if (isTuple(type) || (isPart && RecordType.describesWithObjects(type))) {
             return new OfRecord(declared);
         }
-        return isPart && type != Object.class ? new OfSingle(declared, Wrappers.boxed(type)) : null;
+        if (!isPart) {
+            return null;
+        }
+        CollectionConverter collections = CollectionConverter.of(declared);
+        return type != Object.class || collections.isNeeded() ? new OfSingle(collections, Wrappers.boxed(type)) : null;
     }
 
     /** Returns the types of the components of a record. An {@code Optional} is stored as its content or null, as a nullable type is. */
@@ -163,8 +167,13 @@ final class NamedForms {
                 Object content = part.type() == Optional.class && held instanceof Optional<?> optional
                         ? optional.orElse(null)
                         : held;
-                fields.put(
-                        part.name(), content == null ? null : component(index).stored(content, isRegistered));
+                try {
+                    fields.put(
+                            part.name(),
+                            content == null ? null : component(index).stored(content, isRegistered));
+                } catch (IllegalArgumentException refusal) {
+                    throw StorableTypes.refusal(type.getName() + "." + part.name(), refusal);
+                }
             }
             return Collections.unmodifiableMap(fields);
         }
@@ -200,10 +209,14 @@ final class NamedForms {
     }
 
     /* An enum, or a class that the codec knows. Its class is checked, since a collection would pass on any other. */
-    private record OfSingle(Type declared, Class<?> type) implements Conversion {
+    private record OfSingle(CollectionConverter collections, Class<?> type) implements Conversion {
 
         @Override
         public Object stored(Object value, Predicate<Class<?>> isRegistered) {
+            String problem = collections.problemOf(value, isRegistered);
+            if (problem != null) {
+                throw new IllegalArgumentException(problem);
+            }
             return type.isEnum() && value instanceof Enum<?> constant && !isRegistered.test(type)
                     ? constant.name()
                     : value;
@@ -211,7 +224,7 @@ final class NamedForms {
 
         @Override
         public Object shown(Object stored) {
-            Object value = type.isInstance(stored) ? stored : converted(stored);
+            Object value = collections.convert(type.isInstance(stored) ? stored : converted(stored));
             if (!type.isInstance(value)) {
                 throw new Unknown(type);
             }
@@ -232,7 +245,7 @@ final class NamedForms {
                         .get(INTEGERS.indexOf(type));
                 return resized.longValue() == number.longValue() ? resized : stored;
             }
-            return CollectionConverter.to(declared, type, stored);
+            return stored;
         }
     }
 }

@@ -100,7 +100,7 @@ public final class RecordType {
     }
 
     /** Returns whether a class is a record, a data class or an object of Kotlin. */
-    static boolean describesWithObjects(Class<?> type) {
+    public static boolean describesWithObjects(Class<?> type) {
         return isRecord(type)
                 || (!type.getName().startsWith("java.") && METADATA.get(type).isPresent());
     }

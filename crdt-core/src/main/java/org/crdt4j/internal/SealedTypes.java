@@ -49,7 +49,8 @@ final class SealedTypes {
         return cases;
     }
 
-    private static Type withArguments(Class<?> direct, Type sealed) {
+    /** Returns a direct subclass of a type with the arguments that the two share. */
+    static Type withArguments(Class<?> direct, Type sealed) {
         List<Type> given = GenericType.argumentsOf(sealed);
         if (given.isEmpty() || direct.getTypeParameters().length == 0) {
             return direct;

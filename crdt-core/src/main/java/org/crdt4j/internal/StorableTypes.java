@@ -50,6 +50,15 @@ public final class StorableTypes {
         return new StorableTypes(canStore).in(declared, Position.FIELD);
     }
 
+    /** Returns the refusal of a value with the name of the component or field that holds it. */
+    public static IllegalArgumentException refusal(String member, IllegalArgumentException reason) {
+        if (reason.getClass() != IllegalArgumentException.class) {
+            return reason; // the application may catch it by its class
+        }
+        return new IllegalArgumentException(
+                reason.getMessage() + " (in " + member + ")", reason.getCause() == null ? reason : reason.getCause());
+    }
+
     private Optional<String> in(Type declared, Position position) {
         Class<?> type = GenericType.classOf(declared);
         List<Type> arguments = GenericType.argumentsOf(declared);

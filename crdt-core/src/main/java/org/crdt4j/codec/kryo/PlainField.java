@@ -3,6 +3,9 @@ package org.crdt4j.codec.kryo;
 
 import com.esotericsoftware.kryo.kryo5.serializers.FieldSerializer.Bind;
 import java.lang.reflect.Field;
+import java.util.function.Predicate;
+import org.crdt4j.internal.CollectionConverter;
+import org.crdt4j.internal.StorableTypes;
 import org.jspecify.annotations.Nullable;
 
 /** One field of a plain object. Kryo encodes numbers, and the codec everything else. */
@@ -10,11 +13,13 @@ final class PlainField {
 
     private final Field field;
     private final Class<?> type;
+    private final CollectionConverter collections;
     private final boolean isVariable;
     private final boolean isMostlyPositive;
 
     /** Creates the description of an accessible field. */
-    PlainField(Field field) {
+    PlainField(Field field, Class<?> owner) {
+        this.collections = CollectionConverter.of(field, owner);
         this.field = field;
         this.type = field.getType();
         /* the only Kryo annotation that affects how a number is encoded */
@@ -32,9 +37,24 @@ final class PlainField {
         return type;
     }
 
+    /** Returns why a collection in this field of an object could not be read again, or null. */
+    @Nullable
+    String problemOf(Object object, Predicate<Class<?>> isRegistered) throws IllegalAccessException {
+        String problem = collections.isNeeded() ? collections.problemOf(field.get(object), isRegistered) : null;
+        return problem == null ? null : problem + " (in " + name() + ")";
+    }
+
+    void copy(Object from, Object to) throws IllegalAccessException {
+        set(to, field.get(from));
+    }
+
     void write(Object object, StrictOutput out) throws IllegalAccessException {
         if (!type.isPrimitive()) {
-            out.writeNested(field.get(object));
+            try {
+                out.writeNested(field.get(object));
+            } catch (IllegalArgumentException refusal) {
+                throw StorableTypes.refusal(name(), refusal);
+            }
         } else if (type == int.class) {
             int number = field.getInt(object);
             if (isVariable) {
@@ -66,7 +86,7 @@ final class PlainField {
 
     void read(Object object, StrictInput in) throws IllegalAccessException {
         if (!type.isPrimitive()) {
-            set(object, in.readNested(field.getGenericType(), type));
+            set(object, in.readNested(collections, type));
         } else if (type == int.class) {
             field.setInt(object, isVariable ? in.readVarInt(isMostlyPositive) : in.readInt());
         } else if (type == long.class) {

@@ -32,7 +32,7 @@ final class PlainFields {
             }
         }
         return accessible(fields, type).stream()
-                .map(PlainField::new)
+                .map(field -> new PlainField(field, type))
                 .sorted(Comparator.comparing(field -> formerName.apply(field.name())))
                 .toList();
     }

@@ -6,8 +6,10 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Shrinking;
@@ -21,6 +23,7 @@ public final class PlainObjects {
 
     private final Class<?> type;
     private final Constructor<?> constructor;
+    private final OwnSerialization ownSerialization;
     /* an array, since an iterator for each object would take more memory than its fields */
     private final PlainField[] fields;
 
@@ -28,6 +31,7 @@ public final class PlainObjects {
         this.type = type;
         this.constructor = constructor;
         this.fields = fields;
+        this.ownSerialization = new OwnSerialization(type);
     }
 
     /**
@@ -86,6 +90,41 @@ public final class PlainObjects {
             throw new IllegalStateException(impossible);
         }
         return output.toBytes();
+    }
+
+    /** Returns for each field of an object why a collection in it could not be read again. */
+    public List<String> problemsOf(Object object, Predicate<Class<?>> isRegistered) {
+        List<String> problems = List.of();
+        try {
+            for (PlainField field : fields) {
+                String problem = field.problemOf(object, isRegistered);
+                if (problem != null) {
+                    problems =
+                            Stream.concat(problems.stream(), Stream.of(problem)).toList();
+                }
+            }
+        } catch (IllegalAccessException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+        return problems;
+    }
+
+    /** Returns whether the class has transient fields and its own code for a serializer, which may write them. */
+    public boolean mayWriteMoreThanItsFields() {
+        return ownSerialization.mayWriteTransientFields();
+    }
+
+    /** Refuses an object whose own code for a serializer writes content that the stored fields lack. */
+    public void checkFieldsAreAll(Object object) {
+        Object copy = create();
+        try {
+            for (PlainField field : fields) {
+                field.copy(object, copy);
+            }
+        } catch (IllegalAccessException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+        ownSerialization.checkSame(object, copy);
     }
 
     /** Returns the object whose fields take exactly a range of a message. */

@@ -3,7 +3,6 @@ package org.crdt4j.codec.kryo;
 
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
-import java.lang.reflect.Type;
 import org.crdt4j.internal.CollectionConverter;
 import org.jspecify.annotations.Nullable;
 
@@ -18,15 +17,15 @@ final class StrictInput extends Input {
     }
 
     /** Reads a value that must have a given type, or null. */
-    <T> @Nullable T readNested(Type declared, Class<T> type) {
+    <T> @Nullable T readNested(CollectionConverter collections, Class<T> type) {
         int length = readVarInt(true);
         if (length < 0 || length > limit() - position()) {
             throw new KryoException("a length of " + length + ", but " + (limit() - position()) + " bytes are left");
         }
         Object value = nested.read(position(), position() + length);
         setPosition(position() + length);
-        if (value != null && !type.isInstance(value)) {
-            value = CollectionConverter.to(declared, type, value);
+        if (value != null) {
+            value = collections.convert(value);
             if (!type.isInstance(value)) {
                 throw new KryoException(value.getClass().getName() + " in a field of type " + type.getName());
             }
@@ -36,7 +35,7 @@ final class StrictInput extends Input {
 
     @Override
     public @Nullable String readString() {
-        return readNested(String.class, String.class);
+        return readNested(CollectionConverter.of(String.class), String.class);
     }
 
     @Override

@@ -153,9 +153,21 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
      */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void checkUpdate(
             CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-        T trial = type.create(ReplicaContext.of(id, new HybridClock(Clocks.EPOCH)));
-        D delta = trial.inOneDelta(() -> mutators.accept(trial));
-        checkContent(type, delta);
+        D delta = deltaOfTrial(type, mutators, value -> {});
+        try {
+            checkContent(type, delta);
+        } catch (IllegalArgumentException refusal) {
+            /* If each value is checked by itself, the writer of a record adds the name of the component. */
+            D unused = deltaOfTrial(type, mutators, this::checkInDocument);
+            throw refusal;
+        }
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> D deltaOfTrial(
+            CrdtType<T, D, C> type, Consumer<? super T> mutators, Consumer<Object> admission) {
+        ReplicaContext events = ReplicaContext.of(id, new HybridClock(Clocks.EPOCH));
+        T trial = type.create(new TrialContext(events, codec.declaredChanges(), admission));
+        return trial.inOneDelta(() -> mutators.accept(trial));
     }
 
     /** Rejects an operation that could not be sent, before it is made. */

@@ -133,6 +133,8 @@ record CollectionShape(
                     : List.copyOf(entries.values());
         }
         Class<?> type = Shapes.classOf(declared);
-        return type.isInstance(collection) ? collection : CollectionConverter.to(declared, type, collection);
+        return type.isInstance(collection)
+                ? collection
+                : CollectionConverter.of(declared).convert(collection);
     }
 }
