@@ -55,6 +55,7 @@ final class HouseRulesTest {
     /** The packages below {@code replica}, by rank. Each may use those of a lower rank; only {@code replica} itself and the host use the highest. */
     private static final Map<String, Integer> CONCERNS = Map.ofEntries(
             Map.entry("message", 0),
+            Map.entry("types", 0),
             Map.entry("upkeep", 0),
             Map.entry("compat", 1),
             Map.entry("store", 2),
@@ -69,7 +70,6 @@ final class HouseRulesTest {
             Map.entry("compaction", 9),
             Map.entry("expiry", 9),
             Map.entry("identity", 9),
-            Map.entry("past", 9),
             Map.entry("repair", 9),
             Map.entry("initial", 10),
             Map.entry("upload", 11),

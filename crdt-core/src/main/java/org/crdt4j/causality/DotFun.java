@@ -7,8 +7,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.crdt4j.annotation.InternalApi;
@@ -251,6 +253,20 @@ public final class DotFun<V> implements DotStore<DotFun<V>>, Reissuable<DotFun<V
             }
         }
         return of(dots, values);
+    }
+
+    @InternalApi
+    @Override
+    public DotFun<V> renamedBy(EventRenaming renaming, @Nullable DotFun<V> before) {
+        Map<Dot, V> renamed = new TreeMap<>();
+        for (int index = 0; index < size(); index++) {
+            Dot dot = renaming.dot(dot(index));
+            if (dot.replica().equals(renaming.next()) && value(index) instanceof Reissuable.MapValue<?>) {
+                throw new EventRenaming.Unsupported(); // its key and its place contain dots
+            }
+            renamed.put(dot, value(index));
+        }
+        return of(List.copyOf(renamed.keySet()), List.copyOf(renamed.values()));
     }
 
     /** A copied write keeps its time, so it loses against a later write as before. */

@@ -515,6 +515,29 @@ public abstract sealed class DotMap<K, S extends DotStore<S>>
 
     @InternalApi
     @Override
+    public final DotMap<K, S> renamedBy(EventRenaming renaming, @Nullable DotMap<K, S> before) {
+        List<K> keys = new ArrayList<>();
+        List<S> stores = new ArrayList<>();
+        BiConsumer<K, S> add = (key, store) -> {
+            S renamed = renaming.of(store, before == null ? null : before.get(key));
+            if (!renamed.isEmpty()) {
+                keys.add(store instanceof DotSet && !renamed.equals(store) ? renaming.element(key) : key);
+                stores.add(renamed);
+            }
+        };
+        forEach(add);
+        if (before != null) {
+            before.forEach((key, store) -> {
+                if (!containsKey(key)) {
+                    add.accept(key, store.bottom()); // a removed counter leaves its reset
+                }
+            });
+        }
+        return of(keys, stores, false);
+    }
+
+    @InternalApi
+    @Override
     public final boolean hasUnnamedNeeds() {
         return entries().stream().anyMatch(entry -> Reissuable.hasUnnamedNeeds(entry.getValue()));
     }

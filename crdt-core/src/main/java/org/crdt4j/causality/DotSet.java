@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
+import org.jspecify.annotations.Nullable;
 
 /** A set of dots: the store of an element that is either present or absent. Immutable; usually it has a single dot. */
 public abstract sealed class DotSet implements DotStore<DotSet>, Reissuable<DotSet> {
@@ -151,6 +152,12 @@ public abstract sealed class DotSet implements DotStore<DotSet>, Reissuable<DotS
     public DotSet reissued(Versions<DotSet> at, Reissuing edit) {
         edit.supersede(this, at);
         return added(at.after(), edit);
+    }
+
+    @InternalApi
+    @Override
+    public final DotSet renamedBy(EventRenaming renaming, @Nullable DotSet before) {
+        return of(dots().stream().map(renaming::dot).toArray(Dot[]::new));
     }
 
     /** Returns whether the greatest dot of this result of a join is the greatest one of the other side, and was not that of this side. */

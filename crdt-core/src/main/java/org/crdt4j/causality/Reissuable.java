@@ -3,6 +3,7 @@ package org.crdt4j.causality;
 
 import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a delta that can be issued again on another state than the one on which it was made. A device needs that when an earlier
@@ -23,6 +24,14 @@ public interface Reissuable<S> {
      * @param edit gives the new dots their names, and collects the context of the delta
      */
     S reissued(Versions<S> at, Reissuing edit);
+
+    /**
+     * Returns this content with the same value, in which the later events of a replica have another identity.
+     *
+     * @param before the content before the first of these events, null if that is unknown
+     * @throws EventRenaming.Unsupported if that is not possible
+     */
+    S renamedBy(EventRenaming renaming, @Nullable S before);
 
     /** Returns whether this may need an earlier edit of which its delta names no event. */
     default boolean hasUnnamedNeeds() {

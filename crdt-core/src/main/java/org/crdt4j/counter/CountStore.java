@@ -15,6 +15,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
@@ -452,6 +453,44 @@ public final class CountStore implements DotStore<CountStore>, Reissuable<CountS
     @Override
     public CountStore reissued(Versions<CountStore> at, Reissuing edit) {
         return CountReissue.of(this, at, edit);
+    }
+
+    @InternalApi
+    @Override
+    public CountStore renamedBy(EventRenaming renaming, @Nullable CountStore before) {
+        Entry earlier = (before == null ? empty() : before)
+                .entries().stream()
+                        .filter(entry -> entry.origin().equals(renaming.first().replica()))
+                        .findAny()
+                        .orElse(null);
+        /* a replica drops its own entry when it resets it */
+        CountStore split = earlier == null ? empty() : of(earlier).removed();
+        for (Entry entry : entries()) {
+            split = renaming.moves(entry.origin(), entry.event())
+                    ? split.withSplit(renaming, entry, earlier)
+                    : split.with(entry);
+        }
+        return split;
+    }
+
+    /* The old identity keeps its earlier total, from which the other history has continued. The new one gets what was counted since. */
+    private CountStore withSplit(EventRenaming renaming, Entry now, @Nullable Entry earlier) {
+        ReplicaId old = now.origin();
+        boolean isNew = renaming.moves(old, now.birth());
+        if (earlier == null && !isNew) {
+            throw new EventRenaming.Unsupported();
+        }
+        CountStore split = this;
+        long from = now.resetTotal();
+        if (earlier != null && !isNew && !renaming.moves(old, now.resetEvent())) {
+            split = split.with(new Entry(
+                    old, earlier.birth(), earlier.event(), earlier.total(), now.resetEvent(), now.resetTotal()));
+            from = earlier.total();
+        }
+        long counted = Math.subtractExact(now.total(), from);
+        return now.event() == now.resetEvent()
+                ? split
+                : split.with(new Entry(renaming.next(), now.event(), now.event(), counted, 0, 0));
     }
 
     /** A total repeats the last reset of its count, and does not name the edit that has made it. */

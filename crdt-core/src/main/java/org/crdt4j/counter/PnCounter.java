@@ -2,10 +2,11 @@
 package org.crdt4j.counter;
 
 import java.math.BigInteger;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -190,7 +191,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     }
 
     /** The total increments and decrements of each replica: the counter's delta and state. Immutable. */
-    public static final class Tallies implements Delta<Tallies>, Reissuable<Tallies> {
+    public static final class Tallies implements Delta<Tallies>, RunningTotals<Tallies> {
 
         /* A delta holds the numbers of one replica in its fields and creates a table only on demand. Threads that create it concurrently
          * create equal tables, and the last one remains, so only counts() reads the field. */
@@ -258,6 +259,26 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
         public Tallies reissued(Versions<Tallies> at, Reissuing edit) {
             return new Tallies(
                     ups().reissued(at.map(Tallies::ups), edit), downs().reissued(at.map(Tallies::downs), edit));
+        }
+
+        @InternalApi
+        @Override
+        public Tallies minus(Tallies earlier) {
+            return new Tallies(ups().minus(earlier.ups()), downs().minus(earlier.downs()));
+        }
+
+        @InternalApi
+        @Override
+        public Set<ReplicaId> raisedBeyond(Tallies state) {
+            Set<ReplicaId> raised = new LinkedHashSet<>(ups().raisedBeyond(state.ups()));
+            raised.addAll(downs().raisedBeyond(state.downs()));
+            return raised;
+        }
+
+        @InternalApi
+        @Override
+        public Tallies renamed(Tallies before, ReplicaId old, ReplicaId next) {
+            return new Tallies(ups().renamed(before.ups(), old, next), downs().renamed(before.downs(), old, next));
         }
 
         @Override

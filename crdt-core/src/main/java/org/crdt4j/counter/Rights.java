@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Versions;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The rights to decrement that each replica has created, transferred and used: the delta and the state of a {@link BoundedCounter}.
  * Immutable; the join takes the maximum of each number.
  */
-public final class Rights implements Delta<Rights>, Reissuable<Rights> {
+public final class Rights implements Delta<Rights>, RunningTotals<Rights> {
 
     /* given = R[from][to]: the total that `from` has transferred to `to`; if both are the same, the total that it has created by
      * increments. used = U[i]: the total decrements of i. Only `from` raises R[from][..] and U[from], except in Reclaims. No number is 0. */
@@ -234,6 +233,7 @@ public final class Rights implements Delta<Rights>, Reissuable<Rights> {
      * @param next its new identity, which does not occur here
      * @return a state with the same value
      */
+    @Override
     public Rights renamed(Rights before, ReplicaId old, ReplicaId next) {
         Map<Grant, Long> grants = new HashMap<>();
         given.forEach((grant, amount) -> {
@@ -250,6 +250,7 @@ public final class Rights implements Delta<Rights>, Reissuable<Rights> {
 
     /** Returns what each replica has incremented, transferred and decremented beyond an earlier state. */
     @InternalApi
+    @Override
     public Rights minus(Rights earlier) {
         Map<Grant, Long> grants = new HashMap<>();
         given.forEach((grant, amount) -> grants.put(grant, amount - earlier.givenBy(grant.from(), grant.to())));
@@ -277,6 +278,7 @@ public final class Rights implements Delta<Rights>, Reissuable<Rights> {
      * @return the replicas for which this delta speaks
      */
     @InternalApi
+    @Override
     public Set<ReplicaId> raisedBeyond(Rights state) {
         Set<ReplicaId> raised = new HashSet<>();
         given.forEach((grant, amount) -> {

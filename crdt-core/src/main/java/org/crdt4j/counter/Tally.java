@@ -2,11 +2,12 @@
 package org.crdt4j.counter;
 
 import java.math.BigInteger;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Versions;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The total of each replica: the delta and the state of counters that only grow. Immutable; the join takes the maximum of each replica's
  * number.
  */
-public final class Tally implements Delta<Tally>, Reissuable<Tally> {
+public final class Tally implements Delta<Tally>, RunningTotals<Tally> {
 
     /* A delta holds the number of one replica in its fields and creates a table only on demand. Every other tally is a table from the start
      * and has no replica of its own.
@@ -141,6 +142,7 @@ public final class Tally implements Delta<Tally>, Reissuable<Tally> {
      * @param next its new identity, which does not occur here
      * @return a tally with the same sum
      */
+    @Override
     public Tally renamed(Tally before, ReplicaId old, ReplicaId next) {
         Tally split = of(next, get(old) - before.get(old));
         for (ReplicaId each : replicas()) {
@@ -151,6 +153,7 @@ public final class Tally implements Delta<Tally>, Reissuable<Tally> {
 
     /** Returns what each replica has counted beyond an earlier tally. */
     @InternalApi
+    @Override
     public Tally minus(Tally earlier) {
         Tally rest = EMPTY;
         for (ReplicaId each : replicas()) {
@@ -166,6 +169,14 @@ public final class Tally implements Delta<Tally>, Reissuable<Tally> {
         return amount == 0
                 ? EMPTY
                 : of(edit.author(), Math.addExact(at.present().get(edit.author()), amount));
+    }
+
+    @InternalApi
+    @Override
+    public Set<ReplicaId> raisedBeyond(Tally state) {
+        Set<ReplicaId> raised = new LinkedHashSet<>(replicas());
+        raised.removeIf(replica -> get(replica) <= state.get(replica));
+        return raised;
     }
 
     /** Returns the join; this object if the other tally adds nothing. */

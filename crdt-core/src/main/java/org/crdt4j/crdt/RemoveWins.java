@@ -8,12 +8,14 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.Versions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rule of all types in which removal wins: an element is present if it was added and every remove causally precedes an add. Immutable.
@@ -116,6 +118,12 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
             return NOTHING;
         }
         return new RemoveWins(adds.added(at.after().adds, edit), removes.added(at.after().removes, edit));
+    }
+
+    @InternalApi
+    @Override
+    public RemoveWins renamedBy(EventRenaming renaming, @Nullable RemoveWins before) {
+        return new RemoveWins(adds.renamedBy(renaming, null), removes.renamedBy(renaming, null));
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
@@ -18,6 +19,7 @@ import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.WireFormat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The store of a field of any kind. Immutable, except that the owner of the content may edit it in place.
@@ -106,6 +108,12 @@ public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<Fie
             addition.forEachDot((origin, event) -> edit.needs(new Dot(origin, event)));
         }
         return with(edit.of(content, place));
+    }
+
+    @InternalApi
+    @Override
+    public FieldStore renamedBy(EventRenaming renaming, @Nullable FieldStore before) {
+        return with(renaming.<DotStore<?>>of(content, before == null ? null : before.content));
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissuable;
@@ -444,6 +445,12 @@ public final class LogStore<E> implements DotStore<LogStore<E>>, Reissuable<LogS
             }
         }
         return ofAll(added.values(), partial);
+    }
+
+    @InternalApi
+    @Override
+    public LogStore<E> renamedBy(EventRenaming renaming, @Nullable LogStore<E> before) {
+        return renamed(renaming::dot);
     }
 
     private static <E> DotSet parentsOf(LogEntry<E> entry, Versions<LogStore<E>> at, Set<Dot> added, Reissuing edit) {

@@ -6,6 +6,7 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
@@ -18,6 +19,7 @@ import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a key in an observed-remove map: the dots that keep the key present, and the store of the child. Immutable, except that
@@ -125,6 +127,12 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
         boolean isCreated =
                 at.present().alive.isEmpty() && edit.keeps(!at.after().alive.isEmpty());
         return new KeyStore<>(isCreated ? alive.added(alive, edit) : DotSet.empty(), content);
+    }
+
+    @InternalApi
+    @Override
+    public KeyStore<S> renamedBy(EventRenaming renaming, @Nullable KeyStore<S> before) {
+        return with(alive.renamedBy(renaming, null), renaming.of(child, before == null ? null : before.child));
     }
 
     /** An edit of a nested document does not name the addition of its key. */

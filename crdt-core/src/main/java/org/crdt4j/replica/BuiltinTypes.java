@@ -7,117 +7,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.counter.BoundedCounter;
-import org.crdt4j.counter.CounterMap;
-import org.crdt4j.counter.GrowOnlyCounter;
-import org.crdt4j.counter.PnCounter;
-import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.OpType;
-import org.crdt4j.document.Document;
-import org.crdt4j.flag.DisableWinsFlag;
-import org.crdt4j.flag.EnableWinsFlag;
-import org.crdt4j.flag.GrowOnlyFlag;
-import org.crdt4j.log.CausalLog;
-import org.crdt4j.log.Reservations;
-import org.crdt4j.map.ExpiringMap;
-import org.crdt4j.map.LastWriterWinsMap;
-import org.crdt4j.map.MultiMap;
 import org.crdt4j.map.ObservedRemoveMap;
-import org.crdt4j.op.OpAddWinsSet;
-import org.crdt4j.op.OpCausalLog;
-import org.crdt4j.op.OpCounterMap;
-import org.crdt4j.op.OpDisableWinsFlag;
-import org.crdt4j.op.OpEnableWinsFlag;
-import org.crdt4j.op.OpGrowOnlyCounter;
-import org.crdt4j.op.OpGrowOnlySet;
-import org.crdt4j.op.OpLastWriterWinsMap;
-import org.crdt4j.op.OpLastWriterWinsRegister;
-import org.crdt4j.op.OpMaxRegister;
-import org.crdt4j.op.OpMinRegister;
-import org.crdt4j.op.OpMultiValueRegister;
-import org.crdt4j.op.OpPnCounter;
-import org.crdt4j.op.OpRemoveWinsSet;
-import org.crdt4j.op.OpSequence;
-import org.crdt4j.op.OpText;
-import org.crdt4j.op.OpTwoPhaseSet;
 import org.crdt4j.op.OperationObject;
-import org.crdt4j.register.LastWriterWinsRegister;
-import org.crdt4j.register.MaxRegister;
-import org.crdt4j.register.MinRegister;
-import org.crdt4j.register.MultiValueRegister;
-import org.crdt4j.sequence.MovableList;
-import org.crdt4j.sequence.RichText;
-import org.crdt4j.sequence.Sequence;
-import org.crdt4j.sequence.Text;
-import org.crdt4j.set.AddWinsSet;
-import org.crdt4j.set.ConfirmationSet;
-import org.crdt4j.set.GrowOnlySet;
-import org.crdt4j.set.LastWriterWinsSet;
-import org.crdt4j.set.RemoveWinsSet;
-import org.crdt4j.set.TwoPhaseSet;
+import org.crdt4j.replica.types.TypeRows;
 import org.crdt4j.sketch.BloomFilter;
 import org.crdt4j.sketch.DistinctCount;
-import org.crdt4j.tree.MovableTree;
 
-/** The list of built-in types. A new type is registered here and nowhere else. */
+/** Lists the built-in types, and finds them by name. The table behind it is {@code TypeRows}. */
 @InternalApi
 public final class BuiltinTypes {
 
     private static final String MAP_OF = "observed-remove-map(";
     private static final int MAX_NESTING = 16;
 
-    private static final Map<String, CrdtType<?, ?, ?>> TYPES = index(List.of(
-            GrowOnlyCounter.type(),
-            PnCounter.type(),
-            ResettableCounter.type(),
-            GrowOnlyFlag.type(),
-            EnableWinsFlag.type(),
-            DisableWinsFlag.type(),
-            GrowOnlySet.type(),
-            TwoPhaseSet.type(),
-            AddWinsSet.type(),
-            RemoveWinsSet.type(),
-            LastWriterWinsSet.type(),
-            LastWriterWinsRegister.type(),
-            MultiValueRegister.type(),
-            LastWriterWinsMap.type(),
-            MultiMap.type(),
-            Document.type(),
-            CounterMap.type(),
-            BoundedCounter.type(),
-            MaxRegister.<String>type(),
-            MinRegister.<String>type(),
-            ConfirmationSet.type(),
-            CausalLog.type(),
-            Text.type(),
-            Sequence.type(),
-            MovableList.type(),
-            RichText.type(),
-            Reservations.type(),
-            ExpiringMap.type(),
-            DistinctCount.type()));
-
-    private static final List<OpType<?, ?, ?>> OPERATION_BASED = List.of(
-            OpGrowOnlyCounter.type(),
-            OpPnCounter.type(),
-            OpEnableWinsFlag.type(),
-            OpDisableWinsFlag.type(),
-            OpGrowOnlySet.type(),
-            OpTwoPhaseSet.type(),
-            OpAddWinsSet.type(),
-            OpRemoveWinsSet.type(),
-            OpLastWriterWinsRegister.type(),
-            OpMultiValueRegister.type(),
-            OpMaxRegister.<String>type(),
-            OpMinRegister.<String>type(),
-            OpLastWriterWinsMap.type(),
-            OpCounterMap.type(),
-            OpText.type(),
-            OpSequence.type(),
-            OpCausalLog.type(),
-            MovableTree.type());
+    private static final Map<String, CrdtType<?, ?, ?>> TYPES = index(TypeRows.stateBased());
 
     private BuiltinTypes() {}
 
@@ -136,7 +42,7 @@ public final class BuiltinTypes {
 
     /** Returns the operation-based types without parameters. */
     public static List<OpType<?, ?, ?>> operationBased() {
-        return OPERATION_BASED;
+        return TypeRows.operationBased();
     }
 
     /**
@@ -169,7 +75,7 @@ public final class BuiltinTypes {
     }
 
     private static Optional<CrdtType<?, ?, ?>> operations(String name) {
-        return OPERATION_BASED.stream()
+        return operationBased().stream()
                 .filter(type -> OperationObject.nameOf(type).equals(name))
                 .findFirst()
                 .map(BuiltinTypes::objectOf);

@@ -10,6 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -18,7 +21,6 @@ import org.crdt4j.document.PlainValues;
 import org.crdt4j.internal.CloseListeners;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
-import org.crdt4j.replica.past.Traces;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -26,6 +28,7 @@ import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Visibility;
+import org.crdt4j.replica.types.Traces;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Draft;
@@ -302,11 +305,22 @@ final class LiveObjects implements ObjectAccess {
         replicaLock.changing(() -> {
             for (ObjectEntry<?, ?, ?> entry : objects.startingWith("").toList()) {
                 if (entry instanceof DottedEntry<?, ?, ?> dotted) {
-                    Traces.remove(dotted, updates);
+                    removeTracesOf(dotted);
                 }
             }
             return finishUpdate();
         });
+    }
+
+    private <T extends CausalCrdt<S, C>, S extends DotStore<S>, C> void removeTracesOf(DottedEntry<T, S, C> entry) {
+        Causal<S> removal =
+                entry.hold(live -> Traces.removal(live, entry.causalType().bottomStore()));
+        if (!removal.isBottom()) {
+            updates.updateSmall(entry, live -> {
+                live.join(removal);
+                return removal;
+            });
+        }
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
@@ -237,6 +238,13 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
         SequenceStore newText = characters.delta();
         MarkReissue ends = new MarkReissue(characters, edit, text.isEmpty());
         return new RichStore(newText, ends.of(marks).reissued(at.map(RichStore::marks), edit));
+    }
+
+    @InternalApi
+    @Override
+    public RichStore renamedBy(EventRenaming renaming, @Nullable RichStore before) {
+        renaming.checkUnaffected(this);
+        return this;
     }
 
     @Override

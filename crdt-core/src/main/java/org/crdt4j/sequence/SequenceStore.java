@@ -15,6 +15,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
@@ -575,6 +576,12 @@ public final class SequenceStore implements DotStore<SequenceStore>, Reissuable<
     @Override
     public SequenceStore reissued(Versions<SequenceStore> at, Reissuing edit) {
         return new SequenceReissue(this, at, edit).delta();
+    }
+
+    @InternalApi
+    @Override
+    public SequenceStore renamedBy(EventRenaming renaming, @Nullable SequenceStore before) {
+        return renamed(renaming.first(), renaming.next());
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.Crdt;
@@ -27,6 +28,7 @@ import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.types.NestedStores;
 import org.crdt4j.replica.write.Updates;
 import org.jspecify.annotations.Nullable;
 
@@ -138,7 +140,7 @@ final class NestedLeases {
     }
 
     private static DotMap mapIn(@Nullable Object store) {
-        return store == null ? DotMap.empty() : (DotMap) (store instanceof KeyStore key ? key.child() : store);
+        return store == null ? DotMap.empty() : (DotMap) NestedStores.contentOf((DotStore<?>) store);
     }
 
     private static Dot newest(DotFun<Stamped<Leased<Object>>> writes) {

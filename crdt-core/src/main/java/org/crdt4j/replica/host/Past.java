@@ -13,7 +13,7 @@ import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.parts.ReplicaParts;
-import org.crdt4j.replica.past.Restoring;
+import org.crdt4j.replica.types.Restoring;
 
 /** Compares a replica with an earlier one of the same log, and goes back to its values. Thread-safe. */
 @InternalApi

@@ -11,12 +11,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.counter.BoundedCounter;
-import org.crdt4j.counter.GrowOnlyCounter;
-import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.DuplicateReplicaException;
@@ -35,6 +33,9 @@ import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.Openings;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.RetirementTable;
+import org.crdt4j.replica.types.TypeRow;
+import org.crdt4j.replica.types.TypeRows;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,8 +154,7 @@ public final class UnconfirmedEvents {
 
     /* keeping a large store would double its heap, since the next edit copies it */
     private @Nullable Object earlierContent(ObjectEntry<?, ?, ?> entry) {
-        Object crdt = entry.crdt();
-        if (crdt instanceof GrowOnlyCounter || crdt instanceof PnCounter || crdt instanceof BoundedCounter) {
+        if (TypeRows.of(entry.crdt()).form() == TypeRow.Form.RUNNING_TOTALS) {
             return entry.content();
         }
         int count = entry instanceof DottedEntry<?, ?, ?> dotted
@@ -306,7 +306,7 @@ public final class UnconfirmedEvents {
     void moveTo(long first, ReplicaId next) {
         checkNotStuck();
         ReplicaId old = state.id();
-        Renaming renaming = new Renaming(new Dot(old, first), next, false);
+        EventRenaming renaming = new EventRenaming(new Dot(old, first), next, false);
         if (state.received().floor().get(old) >= first) {
             throw stuck(first, "an object that was deleted and dropped");
         }
@@ -355,19 +355,22 @@ public final class UnconfirmedEvents {
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> renamed(
-            ObjectEntry<T, D, C> entry, Before before, Renaming renaming) {
+            ObjectEntry<T, D, C> entry, Before before, EventRenaming renaming) {
         ReplicaId old = renaming.first().replica();
         long last = entry.clock().contiguous(old);
         MutableCausalContext clock =
                 new MutableCausalContext(entry.clock().snapshot().minus(events(old, before.event + 1, last)));
         clock.fill(renaming.next(), last);
         try {
-            Renaming ofContent = ObjectNames.isInternal(entry.name()) ? renaming.withTexts() : renaming;
-            ObjectEntry<T, D, C> renamed =
-                    entry.with(ofContent.of(entry.content(), before.content), new ObjectContext(state, clock));
+            EventRenaming ofContent = ObjectNames.isInternal(entry.name()) ? renaming.withTexts() : renaming;
+            Object content = entry.content();
+            Object moved = content instanceof RetirementTable retirements
+                    ? retirements.renamed(renaming.first(), renaming.next())
+                    : ofContent.of(content, before.content);
+            ObjectEntry<T, D, C> renamed = entry.with(moved, new ObjectContext(state, clock));
             renamed.raiseFloor(entry.floor());
             return renamed;
-        } catch (Renaming.Unsupported | ArithmeticException failure) {
+        } catch (EventRenaming.Unsupported | ArithmeticException failure) {
             throw stuck(renaming.first().counter(), ObjectNames.quoted(entry.name()));
         }
     }

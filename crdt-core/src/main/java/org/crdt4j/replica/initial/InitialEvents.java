@@ -16,8 +16,8 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.replica.initial.InitialIds.Kind;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.past.Restoring;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.types.Restoring;
 
 /** Makes the events of initial content. Their times are at the start of 1970, so every write of a user is later. Thread-safe. */
 public final class InitialEvents {

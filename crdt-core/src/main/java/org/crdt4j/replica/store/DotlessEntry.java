@@ -11,7 +11,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
-import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -24,9 +23,8 @@ import org.crdt4j.op.OperationLog;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.set.ConfirmationSet;
-import org.crdt4j.set.GrowOnlySet;
-import org.crdt4j.set.TwoPhaseSet;
+import org.crdt4j.replica.types.TypeRow;
+import org.crdt4j.replica.types.TypeRows;
 import org.jspecify.annotations.Nullable;
 
 /** An object of a type without dots. Its state is usually joined whole, and it can be deleted only if it is operation-based. */
@@ -80,16 +78,10 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
             return copy;
         }
         D content = hold(Crdt::state);
-        spare = sharesState() ? null : SpareCopy.forSize(sizeOf(content, codec));
+        spare = TypeRows.of(crdt()).copying() == TypeRow.Copying.SHARED
+                ? null
+                : SpareCopy.forSize(sizeOf(content, codec));
         return with(content, copyOfContext());
-    }
-
-    /* whether an empty object joins the state of this one in O(1) */
-    private boolean sharesState() {
-        return crdt() instanceof GrowOnlySet<?>
-                || crdt() instanceof TwoPhaseSet<?>
-                || crdt() instanceof ConfirmationSet<?>
-                || crdt() instanceof BoundedCounter;
     }
 
     private int sizeOf(D content, Codec codec) {

@@ -14,9 +14,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
-import org.crdt4j.counter.BoundedCounter;
-import org.crdt4j.counter.GrowOnlyCounter;
-import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -26,16 +23,13 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.IncompatibleTypeException;
-import org.crdt4j.flag.GrowOnlyFlag;
 import org.crdt4j.internal.Article;
 import org.crdt4j.op.OperationObject;
-import org.crdt4j.register.ExtremeRegister;
-import org.crdt4j.register.StageRegister;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.set.ReadableSet;
-import org.crdt4j.sketch.Sketch;
+import org.crdt4j.replica.types.TypeRow;
+import org.crdt4j.replica.types.TypeRows;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -272,20 +266,9 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
 
     /** Whether a row for a peer that is slightly behind may cost more than a number of dots do. Visits no more than that. */
     public boolean isRowCostly(int dots) {
-        if (crdt instanceof OperationObject<?, ?, ?, ?>
-                || crdt instanceof ExtremeRegister<?>
-                || crdt instanceof StageRegister
-                || crdt instanceof GrowOnlyFlag
-                || crdt instanceof BoundedCounter
-                || crdt instanceof GrowOnlyCounter
-                || crdt instanceof PnCounter) {
-            return false; // operations are sent in part, and single values stay small
-        }
-        /* any other type without dots is sent whole, and may have grown with each event */
-        return clock.snapshot().size() > dots
-                || hold(live -> live instanceof ReadableSet<?> set
-                        ? set.size() > dots
-                        : live instanceof Sketch sketch && sketch.value() > dots);
+        TypeRow.Size<? super T> size = TypeRows.of(crdt).size();
+        /* a type without dots is sent whole, and may have grown with each event */
+        return size != TypeRow.Size.SMALL && (clock.snapshot().size() > dots || hold(live -> size.of(live) > dots));
     }
 
     /** Returns a row without content, which a peer accepts only if it has all events of this object. */

@@ -9,9 +9,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.counter.PnCounter;
-import org.crdt4j.counter.Rights;
-import org.crdt4j.counter.Tally;
+import org.crdt4j.counter.RunningTotals;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Tagged;
@@ -65,14 +63,8 @@ final class ContentCheck {
         checkContext(entry, entry.contextOf(delta), author, part.last());
         if (delta instanceof OperationLog<?, ?> log) {
             checkOperations(entry, log);
-        } else if (delta instanceof Tally tally) {
-            checkCounts(tally, (Tally) entry.content());
-        } else if (delta instanceof PnCounter.Tallies tallies) {
-            PnCounter.Tallies present = (PnCounter.Tallies) entry.content();
-            checkCounts(tallies.ups(), present.ups());
-            checkCounts(tallies.downs(), present.downs());
-        } else if (delta instanceof Rights rights) {
-            rights.raisedBeyond((Rights) entry.content()).forEach(this::checkPermitted);
+        } else if (delta instanceof RunningTotals<?> totals) {
+            checkTotals(totals, entry.content());
         }
     }
 
@@ -102,10 +94,9 @@ final class ContentCheck {
         }
     }
 
-    private void checkCounts(Tally counts, Tally present) {
-        counts.replicas().stream()
-                .filter(origin -> counts.get(origin) > present.get(origin))
-                .forEach(this::checkPermitted);
+    @SuppressWarnings("unchecked") // the state of an object has the class of its deltas
+    private <S> void checkTotals(RunningTotals<S> totals, Object present) {
+        totals.raisedBeyond((S) present).forEach(this::checkPermitted);
     }
 
     private void checkOperations(ObjectEntry<?, ?, ?> entry, OperationLog<?, ?> log) {

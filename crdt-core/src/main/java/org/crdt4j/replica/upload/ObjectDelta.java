@@ -13,10 +13,9 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.document.Field;
-import org.crdt4j.document.FieldStore;
 import org.crdt4j.document.Kind;
-import org.crdt4j.map.KeyStore;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.types.NestedStores;
 import org.crdt4j.set.GrowOnlySet;
 import org.jspecify.annotations.Nullable;
 
@@ -101,12 +100,12 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
         }
         DotStore<?> store = causal.store();
         for (String name : path) {
-            if (!(store instanceof DotMap<?, ?> fields
-                    && fields.get(new Field(name, Kind.DOCUMENT)) instanceof KeyStore<?> key
-                    && key.child() instanceof FieldStore field)) {
+            DotStore<?> field =
+                    store instanceof DotMap<?, ?> fields ? fields.get(new Field(name, Kind.DOCUMENT)) : null;
+            if (field == null) {
                 return false;
             }
-            store = field.content();
+            store = NestedStores.contentOf(field);
         }
         return store instanceof DotMap<?, ?> fields && !fields.isPartial();
     }
@@ -126,25 +125,13 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return !type.name().equals(GrowOnlySet.type().name());
     }
 
+    /* Each change below a key replaces the dot that keeps the key present. That dot is left out, or no two fields would be independent. */
     private CausalContext contentDots() {
         if (contentDots == null) {
             MutableCausalContext dots = new MutableCausalContext();
-            addContentDots(((Causal<?>) delta).store(), dots);
+            NestedStores.forEachLeaf(((Causal<?>) delta).store(), leaf -> dots.addAll(CausalContext.of(leaf)));
             contentDots = dots.snapshot();
         }
         return contentDots;
-    }
-
-    /* Each change below a key replaces the dot that keeps the key present. That dot is left out, or no two fields would be independent. */
-    private static void addContentDots(DotStore<?> store, MutableCausalContext dots) {
-        if (store instanceof DotMap<?, ?> map) {
-            map.forEach((key, child) -> addContentDots(child, dots));
-        } else if (store instanceof KeyStore<?> key) {
-            addContentDots(key.child(), dots);
-        } else if (store instanceof FieldStore field) {
-            addContentDots(field.content(), dots);
-        } else {
-            dots.addAll(CausalContext.of(store));
-        }
     }
 }

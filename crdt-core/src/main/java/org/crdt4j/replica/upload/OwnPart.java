@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.upload;
 
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -11,26 +9,21 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.DotMap;
-import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.counter.CountStore;
-import org.crdt4j.counter.PnCounter;
-import org.crdt4j.counter.Rights;
-import org.crdt4j.counter.Tally;
+import org.crdt4j.counter.RunningTotals;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.document.EditedItems;
-import org.crdt4j.document.FieldStore;
-import org.crdt4j.map.KeyStore;
 import org.crdt4j.op.OperationLog;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.types.NestedStores;
 import org.crdt4j.sequence.SequenceStore;
 
 /**
@@ -46,7 +39,7 @@ final class OwnPart {
     /** Whether a delta continues a count: that of a counter, or that of the elements of an operation-based text or list. */
     static boolean hasCounters(ObjectDelta<?, ?, ?> changes) {
         return changes.delta instanceof Causal<?> causal
-                ? !collect(
+                ? !NestedStores.collect(
                                 causal.store(),
                                 causal.store(),
                                 (own, same) -> own instanceof CountStore ? own : own.bottom())
@@ -61,7 +54,7 @@ final class OwnPart {
     }
 
     private static boolean hasTotals(Object delta) {
-        return delta instanceof Tally || delta instanceof PnCounter.Tallies || delta instanceof Rights;
+        return delta instanceof RunningTotals<?>;
     }
 
     /** Returns the totals that an earlier object has for the counters of a delta, as far as their events precede that delta. */
@@ -150,48 +143,14 @@ final class OwnPart {
         return isLast || !(part.delta instanceof Causal<?>) ? part.join(found) : part;
     }
 
+    @SuppressWarnings("unchecked") // both belong to one counter
     private static Object minus(Object totals, Object earlier) {
-        if (totals instanceof PnCounter.Tallies both) {
-            PnCounter.Tallies before = (PnCounter.Tallies) earlier;
-            return new PnCounter.Tallies(
-                    both.ups().minus(before.ups()), both.downs().minus(before.downs()));
-        }
-        return totals instanceof Tally tally ? tally.minus((Tally) earlier) : ((Rights) totals).minus((Rights) earlier);
+        return ((RunningTotals<Object>) totals).minus(earlier);
     }
 
     private static ObjectDelta<?, ?, ?> collect(
             ObjectDelta<?, ?, ?> changes, ObjectEntry<?, ?, ?> object, BinaryOperator<DotStore<?>> finder) {
         DotStore<?> whole = object.hold(live -> ((CausalCrdt<?, ?>) live).frozenStore());
-        return changes.adding(collect(((Causal<?>) changes.delta).store(), whole, finder));
-    }
-
-    /* Calls a function for each store of a delta that the object has too, and puts its results in their places. */
-    @SuppressWarnings({"unchecked", "rawtypes"}) // both stores, and what is found for them, are of one kind
-    private static DotStore<?> collect(DotStore<?> own, DotStore<?> whole, BinaryOperator<DotStore<?>> finder) {
-        if (own instanceof KeyStore<?> key) {
-            return new KeyStore(DotSet.empty(), collect(key.child(), ((KeyStore<?>) whole).child(), finder));
-        } else if (own instanceof FieldStore field) {
-            return new FieldStore(field.kind(), collect(field.content(), ((FieldStore) whole).content(), finder));
-        }
-        DotStore<?> here = finder.apply(own, whole);
-        if (!(own instanceof DotMap<?, ?> map)) {
-            return here;
-        }
-        List<Object> keys = new ArrayList<>();
-        List<DotStore<?>> stores = new ArrayList<>();
-        map.forEach((key, child) -> {
-            DotStore<?> other = ((DotMap<?, ?>) whole).get(key);
-            DotStore<?> found = other == null ? child.bottom() : collect(child, other, finder);
-            if (!found.isEmpty()) {
-                keys.add(key);
-                stores.add(found);
-            }
-        });
-        DotStore<?> below = keys.isEmpty() ? DotMap.nothingTouched() : DotMap.of(keys, (List) stores, true);
-        return here.isEmpty()
-                ? below
-                : new Causal(here.addition(), CausalContext.of(here))
-                        .join(new Causal(below, CausalContext.of(below)))
-                        .store();
+        return changes.adding(NestedStores.collect(((Causal<?>) changes.delta).store(), whole, finder));
     }
 }

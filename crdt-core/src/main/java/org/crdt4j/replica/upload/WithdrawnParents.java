@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.function.Function;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.log.LogStore;
-import org.crdt4j.map.KeyStore;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.types.NestedStores;
 
 /**
  * Keeps the posts of an upload from waiting for an event of the same upload that is no post. Used for one upload, under the replica's lock.
@@ -46,7 +45,7 @@ final class WithdrawnParents {
         ObjectDelta<?, ?, ?> delta = deltas.of(part.row());
         if (delta.delta instanceof Causal<?> causal) {
             List<Dot> parents = new ArrayList<>();
-            visit(causal.store(), parents);
+            NestedStores.forEachLeaf(causal.store(), leaf -> visit(leaf, parents));
             parents.removeIf(parent -> posts.covers(parent) || !isInUpload(parent, author, part));
             if (!parents.isEmpty() && !causal.context().covers(contextOf(parents))) {
                 Message.Row row = delta.with(removing(causal, parents)).encode(state.codec());
@@ -58,11 +57,7 @@ final class WithdrawnParents {
     }
 
     private void visit(DotStore<?> store, List<Dot> parents) {
-        if (store instanceof DotMap<?, ?> map) {
-            map.forEach((key, child) -> visit(child, parents));
-        } else if (store instanceof KeyStore<?> key) {
-            visit(key.child(), parents);
-        } else if (store instanceof LogStore<?> log) {
+        if (store instanceof LogStore<?> log) {
             for (LogEntry<?> post : log.entries()) {
                 posts.add(post.dot().replica(), post.dot().counter());
                 parents.addAll(post.parents().dots());
