@@ -14,10 +14,4 @@ public final class Sets {
         union.addAll(other);
         return union;
     }
-
-    public static <E> Set<E> difference(Set<E> all, Set<E> unwanted) {
-        Set<E> rest = new HashSet<>(all);
-        rest.removeIf(unwanted::contains);
-        return rest;
-    }
 }

@@ -78,9 +78,4 @@ public final class ListenerCalls {
     public boolean awaitPushes(Duration timeout) throws InterruptedException {
         return calls.awaitPushes(timeout);
     }
-
-    /** Waits until the listeners have received all earlier changes, or until the timeout. */
-    void awaitListeners(Duration timeout) {
-        calls.awaitListeners(timeout);
-    }
 }

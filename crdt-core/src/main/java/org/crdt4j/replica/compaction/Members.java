@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.message.Member;
@@ -71,10 +70,6 @@ final class Members {
         }
         joined.addAll(members.subList(at, members.size()));
         members = joined;
-    }
-
-    void replaceAll(UnaryOperator<Member> change) {
-        members.replaceAll(change);
     }
 
     void removeIf(Predicate<Member> test) {

@@ -66,11 +66,6 @@ public final class Received implements DotCover {
         return retirements.contains(replica);
     }
 
-    /** Whether a replica was ever retired, finally or provisionally. */
-    public boolean wasRetired(ReplicaId replica) {
-        return retirements.last(replica) > 0;
-    }
-
     /** Whether a replica was retired, finally or provisionally, and no later event of it is known. */
     public boolean isGone(ReplicaId replica) {
         long last = retirements.last(replica);
