@@ -40,7 +40,7 @@ final class HouseRulesTest {
             Map.entry("flag", 3),
             Map.entry("log", 3),
             Map.entry("map", 3),
-            Map.entry("op", 4),
+            Map.entry("op", 5),
             Map.entry("register", 3),
             Map.entry("sequence", 3),
             Map.entry("set", 3),
@@ -48,7 +48,7 @@ final class HouseRulesTest {
             Map.entry("tree", 3),
             Map.entry("codec", 4),
             Map.entry("document", 4),
-            Map.entry("replica", 5));
+            Map.entry("replica", 6));
 
     private static final String REPLICA = ROOT + ".replica";
 
@@ -262,6 +262,8 @@ final class HouseRulesTest {
     @ArchTest
     static final ArchRule noClockRead = noClasses()
             .that()
+            .doNotHaveFullyQualifiedName(ROOT + ".op.OpReplica")
+            .and()
             .doNotHaveFullyQualifiedName(ROOT + ".replica.ReplicaBuilder")
             .should()
             .accessTargetWhere(Impurity.clockRead());

@@ -104,6 +104,18 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
         return kernelContext.forgottenUntil;
     }
 
+    /** Returns {@link #forgottenUntil} for a snapshot, since the state does not have that time. */
+    @InternalApi
+    public final HybridTimestamp timeOfForgotten() {
+        return forgottenUntil();
+    }
+
+    /** Takes the {@link #timeOfForgotten} of an object whose state is joined. */
+    @InternalApi
+    public final void noteForgotten(HybridTimestamp time) {
+        kernelContext.forgottenUntil = kernelContext.forgottenUntil.max(time);
+    }
+
     /**
      * Translates an operation into a delta.
      *
@@ -135,6 +147,12 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
     @Override
     public final void effect(Tagged<O> operation) {
         kernel.join(delta(operation));
+    }
+
+    @InternalApi
+    @Override
+    public boolean hasOperationsOf(ReplicaId author) {
+        return latest(author) > 0;
     }
 
     @Override

@@ -3,6 +3,9 @@ package org.crdt4j.crdt;
 
 import java.util.function.Consumer;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The type's own methods only prepare: they return the operation and change nothing. Mutable and not thread-safe.
  *
  * <p>The effect of all operations so far is a {@linkplain #state state} of a lattice. A replica that is new or lacks many operations can
- * {@linkplain #join join} the state of another one instead of receiving every operation.
+ * {@linkplain #join join} the state of another one instead of receiving every operation. {@code OpReplica.join} does that, and also
+ * takes the version and the time that belong to the state.
  *
  * @param <O> its operations
  * @param <S> its states
@@ -67,6 +71,24 @@ public interface OpCrdt<O, S extends Delta<S>, C> {
      * @return whether this object changed
      */
     boolean join(S state);
+
+    /** Returns whether the state shows that it contains an operation. Only a type whose effect must not be repeated needs to tell. */
+    @InternalApi
+    default boolean isInEffect(Dot operation) {
+        return false;
+    }
+
+    /** Returns whether the state shows that a replica has made operations. */
+    @InternalApi
+    default boolean hasOperationsOf(ReplicaId author) {
+        return isInEffect(new Dot(author, 1));
+    }
+
+    /** Returns a time that the tag of the next operation has to follow, for a type that orders its operations by their tags alone. */
+    @InternalApi
+    default HybridTimestamp latestTime() {
+        return HybridTimestamp.ZERO;
+    }
 
     /**
      * Replaces the representation with a smaller one that has the same value.

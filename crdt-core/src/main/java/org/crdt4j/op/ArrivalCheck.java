@@ -18,6 +18,7 @@ import org.crdt4j.op.CausalDelivery.Limits;
 final class ArrivalCheck<O> {
 
     private final Origin<O> self;
+    private final OwnNumbers own;
     private final Origins<O> origins;
     private final Buffer<O> buffer;
     private final Limits limits;
@@ -25,8 +26,9 @@ final class ArrivalCheck<O> {
     /** The missing dependencies of the operation that was checked last. */
     final MissingDependencies<O> missing = new MissingDependencies<>();
 
-    ArrivalCheck(Origin<O> self, Origins<O> origins, Buffer<O> buffer, Limits limits) {
+    ArrivalCheck(Origin<O> self, OwnNumbers own, Origins<O> origins, Buffer<O> buffer, Limits limits) {
         this.self = self;
+        this.own = own;
         this.origins = origins;
         this.buffer = buffer;
         this.limits = limits;
@@ -43,9 +45,7 @@ final class ArrivalCheck<O> {
             return false;
         }
         if (!other.time().equals(operation.time()) || !other.dependencies().equals(operation.dependencies())) {
-            throw new DuplicateReplicaException("two operations are named " + dot
-                    + ": two replicas use one identity, or one was restored from an old backup; it needs its"
-                    + " next incarnation");
+            throw namedTwice(dot);
         }
         return true;
     }
@@ -54,7 +54,7 @@ final class ArrivalCheck<O> {
     void check(Origin<O> origin, Tagged<O> operation, boolean fromStorage) {
         Dot dot = operation.dot();
         if (!fromStorage && origin == self) {
-            throw unknownToItself(dot);
+            own.checkKnown(dot.counter());
         }
         checkAhead(dot, origin, dot.counter());
         missing.clear();
@@ -67,8 +67,8 @@ final class ArrivalCheck<O> {
             throw new CorruptDataException(dot + " depends on " + id + ":" + counter + ", of its own author");
         }
         Origin<O> origin = addIfMissing(id, counter);
-        if (!fromStorage && origin == self && counter > self.delivered) {
-            throw unknownToItself(new Dot(id, counter));
+        if (!fromStorage && origin == self) {
+            own.checkKnown(counter);
         }
         checkAhead(dot, origin, counter);
     }
@@ -104,9 +104,9 @@ final class ArrivalCheck<O> {
         }
     }
 
-    static DuplicateReplicaException unknownToItself(Dot dot) {
+    static DuplicateReplicaException namedTwice(Dot dot) {
         return new DuplicateReplicaException(
-                "operation " + dot + " is known elsewhere but not to its author: two replicas use this"
-                        + " identity, or it was restored from an old backup; take the next incarnation");
+                "two operations are named " + dot
+                        + ": two replicas use one identity, or one was restored from an old backup; it needs its next incarnation");
     }
 }

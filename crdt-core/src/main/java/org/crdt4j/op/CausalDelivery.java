@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.CausalContext;
@@ -49,6 +50,7 @@ public final class CausalDelivery<O> {
     private static final int UNMEASURED = -1;
 
     private final Origin<O> self;
+    private final OwnNumbers own;
     private final HybridClock clock;
     private final ToIntFunction<? super Tagged<O>> measure;
     final Origins<O> origins = new Origins<>();
@@ -56,7 +58,6 @@ public final class CausalDelivery<O> {
     private final Buffer<O> buffer = new Buffer<>(origins);
     private final ArrivalCheck<O> arrivalCheck;
     private @Nullable CausalStability stability;
-    private long highestOwn;
     private HybridTimestamp latest;
 
     /**
@@ -99,8 +100,10 @@ public final class CausalDelivery<O> {
         this.measure = Objects.requireNonNull(measure, "measure");
         this.latest = saved.time();
         this.self = origins.register(origins.get(saved.replica()));
+        this.own = new OwnNumbers(self);
+        own.noteUsed(saved.dependencies().get(self.id));
         this.frontier = new Frontier<>(self);
-        this.arrivalCheck = new ArrivalCheck<>(self, origins, buffer, Objects.requireNonNull(limits, "limits"));
+        this.arrivalCheck = new ArrivalCheck<>(self, own, origins, buffer, Objects.requireNonNull(limits, "limits"));
         saved.delivered().forEach((origin, counter) -> origins.register(origins.get(origin)).delivered = counter);
         saved.dependencies().forEach((origin, counter) -> frontier.add(origins.register(origins.get(origin))));
         for (Saved.Pending<O> each : saved.pending()) {
@@ -129,7 +132,8 @@ public final class CausalDelivery<O> {
      *
      * @param operation the operation, prepared after all delivered ones were applied
      * @return the operation with its dot, its time and its dependencies
-     * @throws IllegalStateException if this replica has made operations that were not {@linkplain #replay replayed} yet
+     * @throws IllegalStateException if this replica has made operations that were not {@linkplain #replay replayed} yet, as its storage or a
+     *     {@link DuplicateReplicaException} has shown
      */
     public Tagged<O> tag(O operation) {
         return tag(operation, clock::nextAfter);
@@ -137,20 +141,29 @@ public final class CausalDelivery<O> {
 
     /* takes the time from a function that returns a later one than its argument */
     Tagged<O> tag(O operation, UnaryOperator<HybridTimestamp> nextAfter) {
+        return commit(draft(operation, nextAfter));
+    }
+
+    /* takes a time after a given one; if the check throws, the number of the operation stays unused */
+    Tagged<O> tag(O operation, HybridTimestamp after, Consumer<Tagged<O>> check) {
+        Tagged<O> tagged = draft(operation, known -> clock.nextAfter(known.max(after)));
+        check.accept(tagged);
+        return commit(tagged);
+    }
+
+    private Tagged<O> draft(O operation, UnaryOperator<HybridTimestamp> nextAfter) {
         Objects.requireNonNull(operation, "operation");
-        if (highestOwn > self.delivered) {
-            throw new IllegalStateException("this replica has made " + new Dot(self.id, highestOwn)
-                    + " before it was restarted: replay its operations up to that, or take the next incarnation");
-        }
-        Dot dot = new Dot(self.id, Math.addExact(self.delivered, 1));
-        VersionVector dependencies = frontier.dependencies();
-        latest = nextAfter.apply(latest);
+        return new Tagged<>(operation, own.next(), frontier.dependencies(), nextAfter.apply(latest));
+    }
+
+    private Tagged<O> commit(Tagged<O> tagged) {
+        latest = tagged.time();
         frontier.clear();
-        self.delivered = dot.counter();
+        own.take(tagged);
         if (stability != null) {
-            stability.delivered(dot, dependencies);
+            stability.delivered(tagged.dot(), tagged.dependencies());
         }
-        return new Tagged<>(operation, dot, dependencies, latest);
+        return tagged;
     }
 
     /**
@@ -161,7 +174,8 @@ public final class CausalDelivery<O> {
      * @return whether it was accepted; false if it had been accepted before
      * @throws LimitExceededException if there is no room for it to wait, if it is too far ahead of the delivered operations, or if its time
      * is too far in the future; it can be received again later
-     * @throws DuplicateReplicaException if it shows that another replica uses this replica's identity, or that an identity was used twice
+     * @throws DuplicateReplicaException if it shows that another replica uses this replica's identity, or that an identity was used twice. If
+     *     the identity is that of this replica, {@link #tag} refuses operations from then on
      * @throws org.crdt4j.error.CorruptDataException if its dependencies are invalid
      */
     public boolean receive(Tagged<O> operation) {
@@ -200,6 +214,9 @@ public final class CausalDelivery<O> {
         Dot dot = operation.dot();
         Origin<O> origin = origins.get(dot.replica());
         if (arrivalCheck.isKnown(origin, operation)) {
+            if (origin == self && !fromStorage) {
+                own.checkRepetition(operation);
+            }
             return false;
         }
         arrivalCheck.check(origin, operation, fromStorage);
@@ -227,7 +244,7 @@ public final class CausalDelivery<O> {
 
     private void noteNamed(Origin<O> origin, long counter) {
         if (origins.register(origin) == self) {
-            highestOwn = Math.max(highestOwn, counter);
+            own.noteUsed(counter);
         }
     }
 
@@ -257,16 +274,58 @@ public final class CausalDelivery<O> {
      * never used and will not arrive. All of them count as delivered from now on. Pending operations among them are dropped, since they are
      * already applied, and operations that waited for them continue; {@link #poll} returns those that can be delivered.
      *
+     * <p>After joining a state, prefer {@link #advance(VersionVector, HybridTimestamp)}. Without the time, a replica with a slow clock may give
+     * its next operation an earlier time than those in the state.
+     *
      * @param joined the last applied operation of each replica; causally closed, like the {@link #delivered} version of the replica that
      * sent the state
      * @return whether anything is new; takes O(replicas + pending operations of the replicas whose number has grown)
-     * @throws DuplicateReplicaException if the version includes operations of this replica that it does not know; nothing has changed
+     * @throws DuplicateReplicaException if the version includes operations of this replica that it does not know; nothing has changed,
+     *     except that {@link #tag} refuses operations from then on
      */
     public boolean advance(VersionVector joined) {
-        if (joined.get(self.id) > self.delivered) {
-            throw ArrivalCheck.unknownToItself(new Dot(self.id, joined.get(self.id)));
+        return advance(joined, HybridTimestamp.ZERO);
+    }
+
+    /**
+     * Records that the object has joined the state of a peer, like {@link #advance(VersionVector)}. Later operations of this replica get a
+     * later time than all in that state, also if its clock is slow.
+     *
+     * @param joined the version of the peer
+     * @param time the {@linkplain Saved#time latest time} of the peer
+     * @return whether anything is new
+     * @throws LimitExceededException if the time is too far in the future; nothing has changed
+     * @throws DuplicateReplicaException if the version includes operations of this replica that it does not know
+     */
+    public boolean advance(VersionVector joined, HybridTimestamp time) {
+        own.checkKnown(joined.get(self.id));
+        clock.check(time);
+        return replay(joined, time);
+    }
+
+    /* continues from what a peer has saved, including the operations that wait there */
+    boolean advance(Saved<O> peer) {
+        for (Saved.Pending<O> each : peer.pending()) {
+            Tagged<O> operation = each.operation();
+            Origin<O> origin = origins.get(operation.dot().replica());
+            if (!arrivalCheck.isKnown(origin, operation)) {
+                own.checkKnown(
+                        origin == self
+                                ? operation.dot().counter()
+                                : operation.dependencies().get(self.id));
+            }
         }
-        return raise(joined);
+        boolean isNew = advance(peer.delivered(), peer.time());
+        int before = pending();
+        peer.pending().forEach(this::restore);
+        return isNew || pending() > before;
+    }
+
+    /* continues from what this replica has saved, under the same identity or another one */
+    void replay(Saved<O> saved) {
+        replay(saved.delivered(), saved.time());
+        own.noteUsed(saved.dependencies().get(self.id));
+        saved.pending().forEach(this::restore);
     }
 
     /**
@@ -377,7 +436,7 @@ public final class CausalDelivery<O> {
         return new Saved<>(
                 self.id,
                 delivered(),
-                frontier.dependencies(),
+                own.addedTo(frontier.dependencies()),
                 latest,
                 operations,
                 stability().map(CausalStability::snapshot));

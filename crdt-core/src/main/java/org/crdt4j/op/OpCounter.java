@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.OpCrdt;
@@ -64,6 +66,13 @@ public abstract sealed class OpCounter implements OpCrdt<OpPnCounter.Add, Sums, 
                 .add(amount, operation.dot().counter());
         total.add(amount);
         report(before);
+    }
+
+    @InternalApi
+    @Override
+    public boolean isInEffect(Dot operation) {
+        Sums.Running part = parts.get(operation.replica());
+        return part != null && part.contains(operation.counter());
     }
 
     private void report(BigInteger before) {

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.MapChange;
@@ -172,6 +174,13 @@ public final class OpCounterMap<K>
         }
         amounts.forEach((key, amount) -> counts.merge(key, BigInteger.valueOf(amount), BigInteger::add));
         report(before, amounts.keySet());
+    }
+
+    @InternalApi
+    @Override
+    public boolean isInEffect(Dot operation) {
+        Live<K> part = parts.get(operation.replica());
+        return part != null && operation.counter() <= part.last;
     }
 
     private void report(Map<K, BigInteger> before, Set<K> keys) {

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
+import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.Tagged;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +22,17 @@ import org.jspecify.annotations.Nullable;
  * One replica of an operation-based object: the object together with its causal delivery.
  *
  * <pre>{@code
- * OpReplica<OpAddWinsSet<String>, OpAddWinsSet.Operation<String>> cart = new OpReplica<>(new OpAddWinsSet<>(), self, clock);
- * var sent = cart.update(set -> set.add("tea")); // takes effect here; send it to all other replicas
- * cart.receive(fromElsewhere);                   // may be late, repeated or out of order
- * cart.object().contains("tea");
+ * var cart = new OpReplica<>(OpAddWinsSet.<String>type());
+ * byte[] sent = cart.encode(cart.update(set -> set.add("tea"))); // takes effect here; send it to all other replicas
+ * cart.receiveEncoded(fromElsewhere);                            // may be late, repeated or out of order
+ * byte[] saved = cart.snapshot();                                // for restore(), and for join() at a peer
  * }</pre>
  *
- * <p>Every operation has to reach every replica eventually. {@link #missing} returns the operations that pending ones wait for. To find
- * other missing operations, compare {@link #delivered} with a peer's version.
+ * <p>Every operation has to reach every replica eventually, by itself or in a {@linkplain #join snapshot}. {@link #missing} returns the
+ * operations that pending ones wait for. To find other missing operations, compare {@link #delivered} with a peer's version.
+ *
+ * <p>A replica that is created from a type has a codec. One that is created from an object has none: the application encodes its operations
+ * and its state, and the methods that take or return bytes throw an {@link IllegalStateException}.
  *
  * <p>An observer of the object may call {@link #update} and {@link #receive}. Not thread-safe.
  *
@@ -39,9 +47,40 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
     private final T object;
     private final CausalDelivery<O> delivery;
     private final List<Tagged<O>> unsent = new ArrayList<>();
+    private final @Nullable OpEncoding<O, ?> encoding;
+
+    /** Creates an empty replica with an identity of its own and the system clock, for values that need no registration. */
+    public OpReplica(OpType<T, O, ?> type) {
+        this(type, Codec.standard());
+    }
 
     /**
-     * Creates a replica of a new object.
+     * Creates an empty replica with an identity of its own and the system clock.
+     *
+     * @param codec knows the classes of the application's values
+     */
+    public OpReplica(OpType<T, O, ?> type, Codec codec) {
+        this(type, codec, newDelivery());
+    }
+
+    /**
+     * Creates an empty replica with a given identity, clock and limits.
+     *
+     * @param delivery a delivery without operations; only this replica may use it from now on
+     * @throws IllegalArgumentException if the delivery has operations
+     */
+    public OpReplica(OpType<T, O, ?> type, Codec codec, CausalDelivery<O> delivery) {
+        if (!delivery.delivered().isEmpty() || delivery.pending() > 0) {
+            throw new IllegalArgumentException(
+                    "a new object needs a delivery without operations, but this is " + delivery);
+        }
+        this.object = type.create();
+        this.delivery = delivery;
+        this.encoding = new OpEncoding<>(type, codec);
+    }
+
+    /**
+     * Creates a replica of a new object, without a codec.
      *
      * @param object the object, without any operation
      * @param replica the identity of the replica, unique among the replicas of the object
@@ -52,7 +91,7 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
     }
 
     /**
-     * Creates a replica with a given delivery: with other limits, or restored from a saved one.
+     * Creates a replica without a codec and with a given delivery: with other limits, or restored from a saved one.
      *
      * @param object the object; exactly the delivered operations must be in effect
      * @param delivery the delivery; only this replica may use it from now on
@@ -60,10 +99,93 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
     public OpReplica(T object, CausalDelivery<O> delivery) {
         this.object = Objects.requireNonNull(object, "object");
         this.delivery = Objects.requireNonNull(delivery, "delivery");
+        this.encoding = null;
+    }
+
+    private static <O> CausalDelivery<O> newDelivery() {
+        return new CausalDelivery<>(ReplicaId.random(), new HybridClock(Clock.systemUTC()));
+    }
+
+    /** Like {@link #restore(OpType, Codec, byte[])}, for values that need no registration. */
+    public static <T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> OpReplica<T, O> restore(
+            OpType<T, O, S> type, byte[] snapshot) {
+        return restore(type, Codec.standard(), snapshot);
     }
 
     /**
-     * Returns the object, for reading and observing.
+     * Restores a replica from a {@link #snapshot} of any age, under a new identity. Operations that it had sent after the snapshot are
+     * received like those of any other replica. An identity enters the versions of all replicas with its first update, and stays there.
+     *
+     * @throws org.crdt4j.error.CrdtException if the bytes are not a whole snapshot of this type
+     */
+    public static <T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> OpReplica<T, O> restore(
+            OpType<T, O, S> type, Codec codec, byte[] snapshot) {
+        return restore(type, codec, snapshot, newDelivery());
+    }
+
+    /**
+     * Restores a replica from a {@link #snapshot}, with a given identity, clock and limits.
+     *
+     * <p>An identity may be used again only if the snapshot has all operations that were ever sent under it. So store each snapshot before
+     * sending, or in the same transaction. A replica that learns of a later operation of its own refuses updates.
+     *
+     * @param delivery a delivery without operations. If it tracks stability, the members have to report their versions again
+     * @throws org.crdt4j.error.CrdtException if the bytes are not a whole snapshot of this type
+     */
+    public static <T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> OpReplica<T, O> restore(
+            OpType<T, O, S> type, Codec codec, byte[] snapshot, CausalDelivery<O> delivery) {
+        OpReplica<T, O> replica = new OpReplica<>(type, codec, delivery);
+        OpEncoding.Snapshot<O, ?> saved = replica.encoding().decodeSnapshot(snapshot);
+        saved.joinInto(replica.object);
+        delivery.replay(saved.delivery());
+        replica.unsent.addAll(saved.unsent());
+        replica.deliver(null);
+        return replica;
+    }
+
+    /**
+     * Returns the state, the version, the time, and the waiting and unsent operations of this replica, for {@link #restore} and {@link #join}.
+     *
+     * @throws org.crdt4j.error.LimitExceededException if the bytes would exceed the limits of the codec
+     */
+    public byte[] snapshot() {
+        return encoding().encodeSnapshot(object, delivery.save(), unsent);
+    }
+
+    /**
+     * Joins the {@link #snapshot} of a peer, which has the same result as receiving all operations that the peer had. A new replica starts
+     * this way, and any replica can repair the loss of operations with it. Operations that wait at the peer are taken too, also beyond the
+     * limits for waiting ones.
+     *
+     * @return whether the snapshot had an operation that was not here
+     * @throws org.crdt4j.error.CrdtException if the bytes are not a whole snapshot of this type, if its time is too far in the future, or if
+     *     it shows that an identity was used twice; nothing was joined
+     * @throws RuntimeException any exception of the object's observer; all operations are in effect nevertheless
+     */
+    public boolean join(byte[] snapshot) {
+        OpEncoding.Snapshot<O, ?> theirs = encoding().decodeSnapshot(snapshot);
+        theirs.checkAgainst(object);
+        boolean isNew = delivery.advance(theirs.delivery());
+        deliverAfter(() -> theirs.joinInto(object));
+        return isNew;
+    }
+
+    /** Returns the bytes of an operation, for {@link #receiveEncoded} at the other replicas. */
+    public byte[] encode(Tagged<O> operation) {
+        return encoding().encode(operation);
+    }
+
+    private OpEncoding<O, ?> encoding() {
+        if (encoding == null) {
+            throw new IllegalStateException(
+                    "this replica has no codec: create it with new OpReplica<>(type) or new OpReplica<>(type, codec)");
+        }
+        return encoding;
+    }
+
+    /**
+     * Returns the object, for reading and observing. Join the state of a peer with {@link #join}, since the object's own method does not
+     * tell this replica which operations the state has.
      *
      * @return the live object
      */
@@ -76,13 +198,17 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
      *
      * @param prepare calls one of the object's own methods and returns its operation
      * @return the operation, which is in effect here and has to be sent to all other replicas
+     * @throws IllegalArgumentException if the codec does not know the class of a value; nothing has changed
+     * @throws org.crdt4j.error.LimitExceededException if the operation exceeds the limits of the codec; nothing has changed
+     * @throws IllegalStateException if this replica has learned that its next number was used already. {@linkplain #restore Restore} it from
+     *     its snapshot, which gives it a new identity
      * @throws RuntimeException any exception of the object's observer; the operation is in effect nevertheless and is one of the {@link
      * #takeUnsent unsent} ones
      */
     public Tagged<O> update(Function<? super T, ? extends O> prepare) {
         O operation = prepare.apply(object);
         object.validate(operation);
-        Tagged<O> tagged = delivery.tag(operation);
+        Tagged<O> tagged = delivery.tag(operation, object.latestTime(), this::checkOwn);
         boolean returned = false;
         try {
             object.effect(tagged);
@@ -93,6 +219,36 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
             }
         }
         return tagged;
+    }
+
+    private void checkOwn(Tagged<O> operation) {
+        Dot dot = operation.dot();
+        if (object.isInEffect(dot) || isFirstOfKnownAuthor(dot)) {
+            throw joinedWithoutVersion(dot);
+        }
+        if (encoding != null) {
+            encoding.encode(
+                    operation); // peers would wait forever for an operation that is in effect here and cannot be sent
+        }
+    }
+
+    /* An application may have joined a state directly into the object. Most types can then repeat or skip the operations in it. Texts and
+     * lists number their elements instead of their operations, so they would insert everything twice. */
+    private void checkArrived(Tagged<O> operation) {
+        object.validate(operation.operation());
+        if ((object instanceof OpText || object instanceof OpSequence<?>) && isFirstOfKnownAuthor(operation.dot())) {
+            throw joinedWithoutVersion(operation.dot());
+        }
+    }
+
+    private boolean isFirstOfKnownAuthor(Dot dot) {
+        return dot.counter() == 1 && delivered(dot.replica()) == 0 && object.hasOperationsOf(dot.replica());
+    }
+
+    private static IllegalStateException joinedWithoutVersion(Dot dot) {
+        return new IllegalStateException(
+                "the object has operation " + dot + " from a state that was joined without its version:"
+                        + " start from a snapshot, with OpReplica.restore or OpReplica.join");
     }
 
     /**
@@ -116,8 +272,22 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
      * @throws RuntimeException any exception of the object's observer; all operations are in effect nevertheless
      */
     public boolean receive(Tagged<O> operation) {
-        object.validate(operation.operation());
+        checkArrived(operation);
         boolean accepted = delivery.receive(operation);
+        deliver(null);
+        return accepted;
+    }
+
+    /**
+     * Receives the {@linkplain #encode bytes} of an operation, like {@link #receive}.
+     *
+     * @return whether it was accepted; false if it had been accepted before
+     * @throws org.crdt4j.error.CrdtException if the bytes are not a whole operation of this type, or if it is refused; nothing has changed
+     */
+    public boolean receiveEncoded(byte[] message) {
+        Tagged<O> operation = encoding().decode(message);
+        checkArrived(operation);
+        boolean accepted = delivery.receive(operation, message.length);
         deliver(null);
         return accepted;
     }
@@ -128,7 +298,9 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
             object.inOneReport(() -> {
                 for (Tagged<O> next = delivery.poll(); next != null; next = delivery.poll()) {
                     try {
-                        object.effect(next);
+                        if (!object.isInEffect(next.dot())) {
+                            object.effect(next);
+                        }
                     } catch (RuntimeException byObserver) {
                         thrown[0] = firstOf(thrown[0], byObserver);
                     }
@@ -146,6 +318,11 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
     /* joins a state of the object that contains all operations up to a version; or joins nothing, if these numbers will never be used */
     boolean advance(VersionVector joined, Runnable joinState) {
         boolean isNew = delivery.advance(joined);
+        deliverAfter(joinState);
+        return isNew;
+    }
+
+    private void deliverAfter(Runnable joinState) {
         RuntimeException thrown = null;
         try {
             joinState.run();
@@ -153,7 +330,6 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
             thrown = byObserver;
         }
         deliver(thrown);
-        return isNew;
     }
 
     private static RuntimeException firstOf(@Nullable RuntimeException first, RuntimeException next) {
@@ -194,7 +370,8 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
     }
 
     /**
-     * Returns the data to store across a restart, together with the state of the object.
+     * Returns the data of the delivery, for an application that stores it together with the state of the object. It has to store both before
+     * it sends an operation, since a delivery that is restored from this data keeps its identity. {@link #snapshot} has no such rule.
      *
      * @return an immutable copy
      */

@@ -4,6 +4,8 @@ package org.crdt4j.op;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
@@ -106,6 +108,12 @@ public final class PureOperationLog<O, V> implements OpCrdt<O, PureLog<O>, Value
     @Override
     public void effect(Tagged<O> operation) {
         become(state.after(operation, specification));
+    }
+
+    @InternalApi
+    @Override
+    public boolean isInEffect(Dot operation) {
+        return state.delivered.covers(operation);
     }
 
     /** Returns the kept operations and the delivered version. Takes O(1). */

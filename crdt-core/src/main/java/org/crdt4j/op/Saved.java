@@ -21,7 +21,8 @@ import org.crdt4j.crdt.WireOutput;
  * @param <O> the operations
  * @param replica the identity of the replica
  * @param delivered the version of the delivered operations
- * @param dependencies the dependencies of this replica's next operation
+ * @param dependencies the dependencies of this replica's next operation; an entry of the replica itself is a number that it has used and
+ *     whose operation it lacks
  * @param time the latest time that was created or accepted
  * @param pending the operations that were accepted and not delivered, by dot
  * @param stability the tracker of causal stability, empty if stability is not tracked

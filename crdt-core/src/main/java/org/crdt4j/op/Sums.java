@@ -92,6 +92,10 @@ public final class Sums implements Delta<Sums> {
             last = part.last;
         }
 
+        boolean contains(long operation) {
+            return operation <= last;
+        }
+
         void add(long amount, long operation) {
             last = operation;
             add(amount);

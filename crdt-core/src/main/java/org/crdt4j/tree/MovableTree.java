@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
@@ -300,6 +301,18 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     @Override
     public TreeState<N, V> state() {
         return log.state();
+    }
+
+    @InternalApi
+    @Override
+    public HybridTimestamp latestTime() {
+        return log.latestTime();
+    }
+
+    @InternalApi
+    @Override
+    public boolean hasOperationsOf(ReplicaId author) {
+        return log.hasOperationsOf(author);
     }
 
     /**

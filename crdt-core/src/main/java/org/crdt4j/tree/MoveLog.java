@@ -101,6 +101,20 @@ final class MoveLog<N, V> {
         }
     }
 
+    /** Returns the time of the latest operation, which may be a truncated one. */
+    HybridTimestamp latestTime() {
+        settle();
+        Stamp latest = steps.isEmpty() ? truncation.last() : last();
+        return latest == null ? HybridTimestamp.ZERO : latest.time();
+    }
+
+    boolean hasOperationsOf(ReplicaId author) {
+        settle();
+        return truncation.dots().get(author) > 0
+                || steps.stream()
+                        .anyMatch(step -> step.logged().stamp().dot().replica().equals(author));
+    }
+
     private Stamp last() {
         return steps.get(steps.size() - 1).logged().stamp();
     }

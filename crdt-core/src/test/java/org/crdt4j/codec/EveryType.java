@@ -28,10 +28,7 @@ public final class EveryType {
                         TypeCase.all().stream(),
                         OperationCase.all().stream().map(EveryType::held),
                         Stream.of(
-                                held(
-                                        PureOperationLog.type("wish-list", new WishList(), WireFormat.<String>value()),
-                                        (list, random) ->
-                                                (random.nextInt(4) == 0 ? "-" : "+") + "wish " + random.nextInt(60)),
+                                held(wishes()),
                                 new TypeCase<>(
                                         BloomFilter.type(20_000, 0.01),
                                         (filter, random) -> filter.inOneDelta(
@@ -41,6 +38,13 @@ public final class EveryType {
                                         (count, random) -> count.inOneDelta(
                                                 () -> random.longs(50).forEach(count::add)))))
                 .flatMap(cases -> cases);
+    }
+
+    /** Returns a user-defined type. */
+    static OperationCase<?, ?, ?> wishes() {
+        return new OperationCase<>(
+                PureOperationLog.type("wish-list", new WishList(), WireFormat.<String>value()),
+                (list, random) -> (random.nextInt(4) == 0 ? "-" : "+") + "wish " + random.nextInt(60));
     }
 
     /** A set of texts: "+tea" adds one, "-tea" removes it. */

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -278,9 +279,23 @@ final class CausalDeliveryTest {
 
     @Test
     void ownOperationThatIsUnknownHere_showsADuplicateReplica() {
-        refused(DuplicateReplicaException.class, a, tagged(A, 1, VersionVector.empty()));
+        Tagged<String> lost = tagged(A, 1, VersionVector.empty());
+        assertThrows(DuplicateReplicaException.class, () -> a.receive(lost));
+        assertEquals(
+                new Saved<String>(
+                        A,
+                        VersionVector.empty(),
+                        VersionVector.of(A, 1),
+                        HybridTimestamp.ZERO,
+                        List.of(),
+                        Optional.empty()),
+                a.save(),
+                "only the number is remembered");
         refused(DuplicateReplicaException.class, a, tagged(B, 1, VersionVector.of(A, 1)));
-        a.tag("x");
+        assertThrows(IllegalStateException.class, () -> a.tag("x"));
+        assertTrue(a.replay(lost));
+        assertEquals(lost, a.poll());
+        assertEquals(new Dot(A, 2), a.tag("x").dot());
         assertTrue(a.receive(tagged(B, 1, VersionVector.of(A, 1))));
     }
 

@@ -10,7 +10,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
@@ -169,28 +168,24 @@ final class TypesTest {
 
     @Test
     void operations() throws Throwable {
-        assertEquals(List.of("1 waits", "[salt, tea] [salt, tea]"), Printed.by(TypesTest::showOperations));
+        assertEquals(List.of("2 2"), Printed.by(TypesTest::showOperations));
     }
 
     private static void showOperations() {
         // snippet: operations
-        HybridClock clock = new HybridClock(InstantSource.system());
-        var ann = new OpReplica<>(new OpAddWinsSet<String>(), ReplicaId.random(), clock);
-        var bob = new OpReplica<>(new OpAddWinsSet<String>(), ReplicaId.random(), clock);
-        bob.receive(ann.update(cart -> cart.add("tea")));
+        var type = OpAddWinsSet.<String>type();
+        var ann = new OpReplica<>(type);
+        ann.update(cart -> cart.add("tea"));
+        byte[] snapshot = ann.snapshot();
+        byte[] message = ann.encode(ann.update(cart -> cart.add("salt")));
 
-        var removed = ann.update(cart -> cart.remove("tea")); // at the same time ...
-        var added = bob.update(cart -> cart.add("tea")); // ... and neither knows of the other
-        var salted = bob.update(cart -> cart.add("salt"));
-        ann.receive(salted); // too early: Bob's operation before it has not come
-        System.out.println(ann.pending() + " waits");
-        ann.receive(added); // now both take effect
-        ann.receive(added); // the second time nothing happens
-        bob.receive(removed);
+        var bob = new OpReplica<>(type);
+        bob.receiveEncoded(message); // waits for the first operation
+        bob.join(snapshot); // now both are in effect
 
-        System.out.println(new TreeSet<>(ann.object().value()) + " "
-                + new TreeSet<>(bob.object().value()));
-        // [salt, tea] [salt, tea]: adding wins
+        ann = OpReplica.restore(type, snapshot); // after a crash
+        ann.receiveEncoded(message); // the snapshot was older than this
+        System.out.println(ann.object().size() + " " + bob.object().size()); // 2 2
         // end
     }
 

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.op;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.KernelCrdt;
+import org.crdt4j.crdt.OpCrdt;
+import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.Tagged;
+import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.error.IncompatibleTypeException;
+
+/** The bytes of the operations and snapshots of an {@link OpReplica}. Both begin with the name of the type and the number of their form. */
+final class OpEncoding<O, S extends Delta<S>> {
+
+    private final OpType<?, O, S> type;
+    private final Codec codec;
+    private final WireFormat<Tagged<O>> operations;
+    private final WireFormat<Snapshot<O, S>> snapshots;
+
+    OpEncoding(OpType<?, O, S> type, Codec codec) {
+        this.type = type;
+        this.codec = Objects.requireNonNull(codec, "codec");
+        operations = new Labelled<>(type.name() + ".operation-1", Tagged.format(type.format()));
+        snapshots = new Labelled<>(type.name() + ".snapshot-1", new SnapshotFormat());
+    }
+
+    byte[] encode(Tagged<O> operation) {
+        return codec.encode(operations, operation);
+    }
+
+    Tagged<O> decode(byte[] message) {
+        return codec.decode(operations, message);
+    }
+
+    byte[] encodeSnapshot(OpCrdt<O, ?, ?> object, Saved<O> delivery, List<Tagged<O>> unsent) {
+        HybridTimestamp forgotten =
+                object instanceof KernelCrdt<?, ?, ?, ?> kernel ? kernel.timeOfForgotten() : HybridTimestamp.ZERO;
+        return codec.encode(
+                snapshots, new Snapshot<>(OpEncoding.<O, S>typed(object).state(), forgotten, delivery, unsent));
+    }
+
+    Snapshot<O, S> decodeSnapshot(byte[] snapshot) {
+        return codec.decode(snapshots, snapshot);
+    }
+
+    @SuppressWarnings("unchecked") // the type has created the object, but OpReplica has no parameter for its states
+    private static <O, S extends Delta<S>> OpCrdt<O, S, ?> typed(OpCrdt<O, ?, ?> object) {
+        return (OpCrdt<O, S, ?>) object;
+    }
+
+    /**
+     * All that a replica has at one moment.
+     *
+     * @param forgotten the latest time of a write that is not in the state any more; a peer may still have that write
+     */
+    record Snapshot<O, S extends Delta<S>>(
+            S state, HybridTimestamp forgotten, Saved<O> delivery, List<Tagged<O>> unsent) {
+
+        /* Some states contradict each other, such as trees that were compacted too early. Their join refuses that and changes nothing. */
+        void checkAgainst(OpCrdt<O, ?, ?> object) {
+            Objects.requireNonNull(OpEncoding.<O, S>typed(object).state().join(state));
+            delivery.pending().forEach(each -> object.validate(each.operation().operation()));
+        }
+
+        void joinInto(OpCrdt<O, ?, ?> object) {
+            if (object instanceof KernelCrdt<?, ?, ?, ?> kernel) {
+                kernel.noteForgotten(forgotten);
+            }
+            OpEncoding.<O, S>typed(object).join(state);
+        }
+    }
+
+    private final class SnapshotFormat implements WireFormat<Snapshot<O, S>> {
+
+        private final WireFormat<Saved<O>> saved = Saved.format(type.format());
+        private final WireFormat<Tagged<O>> tagged = Tagged.format(type.format());
+
+        @Override
+        public void write(Snapshot<O, S> snapshot, WireOutput out) {
+            type.stateFormat().write(snapshot.state, out);
+            out.writeTimestamp(snapshot.forgotten);
+            saved.write(snapshot.delivery, out);
+            out.writeSize(snapshot.unsent.size());
+            snapshot.unsent.forEach(operation -> tagged.write(operation, out));
+        }
+
+        @Override
+        public Snapshot<O, S> read(WireInput in) {
+            S state = type.stateFormat().read(in);
+            HybridTimestamp forgotten = in.readTimestamp();
+            Saved<O> delivery = saved.read(in);
+            List<Tagged<O>> unsent = new ArrayList<>();
+            for (int left = in.readSize(); left > 0; left--) {
+                unsent.add(tagged.read(in));
+            }
+            return new Snapshot<>(state, forgotten, delivery, unsent);
+        }
+    }
+
+    private record Labelled<V>(String label, WireFormat<V> content) implements WireFormat<V> {
+
+        @Override
+        public void write(V value, WireOutput out) {
+            out.writeValue(label);
+            content.write(value, out);
+        }
+
+        @Override
+        public V read(WireInput in) {
+            Object found = in.readValue();
+            if (!label.equals(found)) {
+                String shown =
+                        found instanceof String text && text.matches("[\\w().,-]{1,200}") ? text : "something else";
+                throw new IncompatibleTypeException("these bytes hold " + shown + ", but " + label + " was expected");
+            }
+            return content.read(in);
+        }
+    }
+}
