@@ -22,6 +22,10 @@ import org.crdt4j.set.AddWinsSet;
  * Concurrent adds of one element act as one add; the element is absent once all of them were seen and removed. A removed element can be
  * added again, any number of times. The same history gives the same elements as {@link AddWinsSet}.
  *
+ * <p>The rule: an element is present while it has a dot, which is the name of an add. Each operation names the dots of the element that its
+ * author had seen. {@link Remove#delta} drops exactly those, and {@link Add#delta} replaces them with its own. A remove cannot name a
+ * concurrent add, so that add stays.
+ *
  * <p>Its operations need causal delivery, see {@link CausalDelivery}.
  *
  * <p>Adding, removing and lookups take O(1); applying a clear takes O(elements). An operation usually carries one dot, and a clear two
@@ -34,26 +38,16 @@ import org.crdt4j.set.AddWinsSet;
 public final class OpAddWinsSet<E>
         extends OpSet<E, AddWinsSet<E>, Causal<DotMap<E, DotSet>>, OpAddWinsSet.Operation<E>> {
 
-    /* The dot of every operation, including a remove, is added to the context. So the context has no gaps if the delivery has none. */
-
     private static final OpType<OpAddWinsSet<Object>, Operation<Object>, Causal<DotMap<Object, DotSet>>> TYPE =
             new OpType<>(
                     "op-add-wins-set",
                     AddWinsSet.type(),
                     OpAddWinsSet::new,
                     OperationFormat.<Operation<Object>>none()
-                            .with(
-                                    Add.class,
-                                    WireFormat.key(),
-                                    Add<Object>::element,
-                                    WireFormat.dotSet(),
-                                    Add<Object>::observed,
-                                    Add<Object>::new)
-                            .with(
+                            .withElement(Add.class, Add<Object>::element, Add<Object>::observed, Add<Object>::new)
+                            .withElement(
                                     Remove.class,
-                                    WireFormat.key(),
                                     Remove<Object>::element,
-                                    WireFormat.dotSet(),
                                     Remove<Object>::observed,
                                     Remove<Object>::new)
                             .with(Clear.class, WireFormat.context(), Clear<Object>::observed, Clear<Object>::new));
@@ -74,7 +68,7 @@ public final class OpAddWinsSet<E>
      * remove.
      */
     public Operation<E> add(E element) {
-        DotSet observed = observed(element);
+        DotSet observed = dotsOf(kernel(), element);
         return new Add<>(observed.isEmpty() ? element : storeOf(kernel()).keyLike(element), observed);
     }
 
@@ -84,16 +78,12 @@ public final class OpAddWinsSet<E>
      * @return the operation; it has no effect if the element is absent
      */
     public Operation<E> remove(E element) {
-        return new Remove<>(element, observed(element));
+        return new Remove<>(element, dotsOf(kernel(), element));
     }
 
     /** Prepares to remove every element and cancel the adds that this replica has seen. */
     public Operation<E> clear() {
         return new Clear<>(seen());
-    }
-
-    private DotSet observed(E element) {
-        return dotsIn(storeOf(kernel()).get(Objects.requireNonNull(element, "element")));
     }
 
     @Override
@@ -123,8 +113,7 @@ public final class OpAddWinsSet<E>
 
         @Override
         public Causal<DotMap<E, DotSet>> delta(Dot dot) {
-            DotSet own = DotSet.of(dot.replica(), dot.counter());
-            return new Causal<>(DotMap.touching(element, own), contextOf(observed, dot));
+            return replacing(element, DotSet.of(dot.replica(), dot.counter()), observed, dot);
         }
     }
 
@@ -139,7 +128,7 @@ public final class OpAddWinsSet<E>
 
         @Override
         public Causal<DotMap<E, DotSet>> delta(Dot dot) {
-            return new Causal<>(DotMap.touching(element, DotSet.empty()), contextOf(observed, dot));
+            return replacing(element, DotSet.empty(), observed, dot);
         }
     }
 
@@ -163,7 +152,7 @@ public final class OpAddWinsSet<E>
 
         @Override
         public Causal<DotMap<E, DotSet>> delta(Dot dot) {
-            return new Causal<>(DotMap.empty(), observed.join(CausalContext.of(dot)));
+            return clearing(observed, dot);
         }
     }
 }

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Use one object for all keys of a log. With an object for each key, each of them would wait for the events of the other keys, whose
  * offsets it would see as gaps. For an event that counts nothing, use {@link #incrementAll} with an empty map.
  *
+ * <p>The rule: {@link #effect} adds each amount to its author's total for that key, and a count is the sum over all authors. Of two
+ * versions of an author's totals, {@link KeyedSums#join} keeps the later one.
+ *
  * <p>Its operations have to be delivered exactly once, and those of each replica in their order, which {@link CausalDelivery} ensures; the
  * order between replicas does not matter. Counting takes O(1) for each key. The state is one number for each key and each replica (or
  * partition of a log) that has counted it. Keys need {@code equals} and {@code hashCode} and must be immutable. Not thread-safe.

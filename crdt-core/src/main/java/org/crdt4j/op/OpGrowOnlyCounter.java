@@ -10,6 +10,9 @@ import org.crdt4j.error.CorruptDataException;
  * <p>Concurrent increments all count. The value has no upper bound, see {@link #bigValue()}. An operation with a negative amount is
  * refused, whichever replica sends it.
  *
+ * <p>The rule: {@link #effect} adds the amount to the total of its author, and the value is the sum of these totals. Of two totals of one
+ * author, {@link Sums#join} keeps the later one.
+ *
  * <p>Its operations have to be delivered exactly once, and those of each replica in their order, which {@link CausalDelivery} ensures.
  * Every operation takes O(1), and the state is two numbers for each replica that counts. Not thread-safe.
  *

@@ -14,6 +14,8 @@ import org.crdt4j.set.GrowOnlySet;
  * <p>Concurrent adds all take effect; several adds of one element act as one. Elements cannot be removed. The same history gives the same
  * elements as {@link GrowOnlySet}.
  *
+ * <p>The rule: an operation carries elements, and {@link GrowOnlySet#join} forms the union with them.
+ *
  * <p>Its operations may take effect in any order and repeatedly; {@link CausalDelivery} delivers them like all others.
  *
  * <p>Adding and lookups take O(1). There is no metadata. Elements need {@code equals} and {@code hashCode} and must not be changed while

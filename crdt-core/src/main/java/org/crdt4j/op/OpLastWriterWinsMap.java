@@ -30,6 +30,9 @@ import org.crdt4j.map.LastWriterWinsMap;
  * of the key that its author had seen; or it has an explicit time. Writes that lose are reported to the observer as overruled, unless the
  * key was absent and still is. The same history with the same times gives the same entries as {@link LastWriterWinsMap}.
  *
+ * <p>The rule: a write names the writes of its key that its author had seen. {@link Operation#delta} stores it under its own dot and drops
+ * those, unless one of them is newer. The newest stored write is the value.
+ *
  * <p>Its operations need causal delivery, see {@link CausalDelivery}.
  *
  * <p>Putting, removing and lookups take O(1); a clear takes O(keys). An operation carries a dot and a time for each write that it

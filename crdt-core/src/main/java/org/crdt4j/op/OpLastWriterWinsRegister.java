@@ -26,6 +26,9 @@ import org.crdt4j.register.LastWriterWinsRegister;
  * concurrent assignment stays. Writes that lose are reported to the observer as overruled. The same history with the same times gives the
  * same value as {@link LastWriterWinsRegister}.
  *
+ * <p>The rule: a write names the writes that its author had seen. {@link Operation#delta} stores it under its own dot and drops those,
+ * unless one of them is newer. The newest stored write is the value.
+ *
  * <p>Its operations need causal delivery, see {@link CausalDelivery}.
  *
  * <p>All operations take O(concurrent writes), and carry a dot and a time for each. A concurrent write that lost stays in the state until

@@ -14,6 +14,8 @@ import org.crdt4j.register.MaxRegister;
  * <p>The greatest of all assigned values wins, whether they are concurrent or not; time does not matter. A value that lost cannot return,
  * and the register cannot be cleared. Values are compared in the same way as in {@link MaxRegister}; the same history gives the same value.
  *
+ * <p>The rule: {@link #effect} joins the assigned value into a {@link MaxRegister}, which keeps the greater of the two.
+ *
  * <p>Its operations may take effect in any order and repeatedly; {@link CausalDelivery} delivers them like all others. They take O(1). The
  * state is one value. Not thread-safe.
  *

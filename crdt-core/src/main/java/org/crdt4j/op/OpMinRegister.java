@@ -13,6 +13,8 @@ import org.crdt4j.register.MinRegister;
  * <p>The least of all assigned values wins, whether they are concurrent or not; time does not matter. A value that lost cannot return, and
  * the register cannot be cleared. Values are compared in the same way as in {@link MinRegister}; the same history gives the same value.
  *
+ * <p>The rule: {@link #effect} joins the assigned value into a {@link MinRegister}, which keeps the lesser of the two.
+ *
  * <p>Its operations may take effect in any order and repeatedly; {@link CausalDelivery} delivers them like all others. They take O(1). The
  * state is one value. Not thread-safe.
  *

@@ -21,6 +21,9 @@ import org.crdt4j.register.MultiValueRegister;
  * them assigns again; equal values are shown once. A clear removes the values that its author had seen; a concurrent assignment stays. The
  * same history gives the same values as {@link MultiValueRegister}.
  *
+ * <p>The rule: each value is stored under a dot, which is the name of its assignment. An assignment names the dots that its author had
+ * seen, and {@link Operation#delta} replaces exactly those with its own.
+ *
  * <p>Its operations need causal delivery, see {@link CausalDelivery}.
  *
  * <p>All operations take O(concurrent values) and carry one dot for each. In addition to the values, the state has two numbers for each

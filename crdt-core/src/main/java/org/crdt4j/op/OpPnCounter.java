@@ -10,6 +10,9 @@ import org.crdt4j.crdt.WireFormat;
  *
  * <p>Concurrent increments and decrements all count. The value has no lower or upper bound, see {@link #bigValue()}.
  *
+ * <p>The rule: {@link #effect} adds the amount to the total of its author, and the value is the sum of these totals. Of two totals of one
+ * author, {@link Sums#join} keeps the later one.
+ *
  * <p>Its operations have to be delivered exactly once, and those of each replica in their order, which {@link CausalDelivery} ensures; the
  * order between replicas does not matter. Every operation takes O(1), and the state is two numbers for each replica that counts. Not
  * thread-safe.

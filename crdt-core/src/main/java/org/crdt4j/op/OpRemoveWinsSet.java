@@ -25,6 +25,9 @@ import org.crdt4j.set.RemoveWinsSet;
  * replica that has seen the removes. A clear cancels the adds and the removes that its author had seen; a concurrent add stays. The same
  * history gives the same elements as {@link RemoveWinsSet}.
  *
+ * <p>The rule: adds and removes both leave a dot, which is the name of the operation. {@link Add#delta} and {@link Remove#delta} replace
+ * the dots that their author had seen with their own. An element is present if it has the dot of an add and none of a remove.
+ *
  * <p>Its operations need causal delivery, see {@link CausalDelivery}.
  *
  * <p>Adding, removing and lookups take O(1); applying a clear takes O(elements). An operation usually carries one dot, and a clear two
@@ -43,18 +46,10 @@ public final class OpRemoveWinsSet<E>
                     RemoveWinsSet.type(),
                     OpRemoveWinsSet::new,
                     OperationFormat.<Operation<Object>>none()
-                            .with(
-                                    Add.class,
-                                    WireFormat.key(),
-                                    Add<Object>::element,
-                                    WireFormat.dotSet(),
-                                    Add<Object>::observed,
-                                    Add<Object>::new)
-                            .with(
+                            .withElement(Add.class, Add<Object>::element, Add<Object>::observed, Add<Object>::new)
+                            .withElement(
                                     Remove.class,
-                                    WireFormat.key(),
                                     Remove<Object>::element,
-                                    WireFormat.dotSet(),
                                     Remove<Object>::observed,
                                     Remove<Object>::new)
                             .with(Clear.class, WireFormat.context(), Clear<Object>::observed, Clear<Object>::new)
@@ -80,18 +75,14 @@ public final class OpRemoveWinsSet<E>
      * element then survives a concurrent {@link #clear}.
      */
     public Operation<E> add(E element) {
-        return new Add<>(element, observed(element));
+        return new Add<>(element, dotsOf(kernel(), element));
     }
 
     /**
      * Prepares to remove an element, whether it is present or not. This wins against adds that this replica has not seen yet.
      */
     public Operation<E> remove(E element) {
-        return new Remove<>(element, observed(element));
-    }
-
-    private DotSet observed(E element) {
-        return dotsIn(storeOf(kernel()).get(Objects.requireNonNull(element, "element")));
+        return new Remove<>(element, dotsOf(kernel(), element));
     }
 
     /**
@@ -142,7 +133,7 @@ public final class OpRemoveWinsSet<E>
 
         @Override
         public Causal<DotMap<E, RemoveWins>> delta(Dot dot) {
-            return new Causal<>(DotMap.touching(element, RemoveWins.added(dot)), contextOf(observed, dot));
+            return replacing(element, RemoveWins.added(dot), observed, dot);
         }
     }
 
@@ -157,7 +148,7 @@ public final class OpRemoveWinsSet<E>
 
         @Override
         public Causal<DotMap<E, RemoveWins>> delta(Dot dot) {
-            return new Causal<>(DotMap.touching(element, RemoveWins.removed(dot)), contextOf(observed, dot));
+            return replacing(element, RemoveWins.removed(dot), observed, dot);
         }
     }
 
@@ -181,7 +172,7 @@ public final class OpRemoveWinsSet<E>
 
         @Override
         public Causal<DotMap<E, RemoveWins>> delta(Dot dot) {
-            return new Causal<>(DotMap.empty(), observed.join(CausalContext.of(dot)));
+            return clearing(observed, dot);
         }
     }
 

@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -23,6 +31,21 @@ public abstract sealed class OpSet<E, T extends Crdt<D, SetChange<E>> & Readable
 
     OpSet(CrdtType<T, D, SetChange<E>> kernel) {
         super(kernel);
+    }
+
+    /** Returns the dots that an operation on an element has to name, in a set with dots. */
+    static <E, Z extends DotStore<Z>> DotSet dotsOf(CausalCrdt<DotMap<E, Z>, ?> set, E element) {
+        return dotsIn(storeOf(set).get(Objects.requireNonNull(element, "element")));
+    }
+
+    /** Returns the delta that replaces the observed dots of an element. Its context has the dot also of a remove, so that it has no gaps. */
+    static <E, Z extends DotStore<Z>> Causal<DotMap<E, Z>> replacing(E element, Z content, DotSet observed, Dot dot) {
+        return new Causal<>(DotMap.touching(element, content), contextOf(observed, dot));
+    }
+
+    /** Returns the delta that removes the observed dots of all elements. */
+    static <E, Z extends DotStore<Z>> Causal<DotMap<E, Z>> clearing(CausalContext observed, Dot dot) {
+        return new Causal<>(DotMap.empty(), observed.join(CausalContext.of(dot)));
     }
 
     /**

@@ -16,6 +16,9 @@ import org.crdt4j.set.TwoPhaseSet.Phases;
  * that was never added excludes it permanently too. A clear removes the elements that its author has seen. The same history gives the same
  * elements as {@link TwoPhaseSet}.
  *
+ * <p>The rule: an element goes from unknown to present to removed, and never back. {@link Operation#delta} names a phase for its elements,
+ * and {@link TwoPhaseSet#join} keeps the later phase of each.
+ *
  * <p>Its operations may take effect in any order and repeatedly; {@link CausalDelivery} delivers them like all others.
  *
  * <p>Adding, removing and lookups take O(1); a clear takes O(elements). A removed element stays as a tombstone permanently. Elements need

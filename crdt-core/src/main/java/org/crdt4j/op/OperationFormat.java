@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
@@ -76,6 +77,15 @@ final class OperationFormat<O> implements WireFormat<O> {
                 return constructor.of(first.read(in), second.read(in), third.read(in));
             }
         });
+    }
+
+    /** Adds a kind that has an element of a set, and the dots of it that its author had seen. */
+    <K extends O> OperationFormat<O> withElement(
+            Class<? super K> kind,
+            Function<K, Object> element,
+            Function<K, DotSet> observed,
+            BiFunction<Object, DotSet, K> constructor) {
+        return with(kind, WireFormat.key(), element, WireFormat.dotSet(), observed, constructor);
     }
 
     @Override

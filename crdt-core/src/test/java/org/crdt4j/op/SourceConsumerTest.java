@@ -329,10 +329,10 @@ final class SourceConsumerTest {
         assertEquals(VersionVector.of(SALES.origin(), 1).with(A, 1), own.dependencies());
         assertEquals(3, value(b));
         var older = counting(A);
-assertThrows(DuplicateReplicaException.class, () -> older.join(b.save()));
-assertTrue(older.save().state().isBottom());
-assertTrue(older.replica().delivered().isEmpty());
-assertThrows(IllegalStateException.class, () -> older.replica().update(it -> it.increment()));
+        assertThrows(DuplicateReplicaException.class, () -> older.join(b.save()));
+        assertTrue(older.save().state().isBottom());
+        assertTrue(older.replica().delivered().isEmpty());
+        assertThrows(IllegalStateException.class, () -> older.replica().update(it -> it.increment()));
     }
 
     @Test
