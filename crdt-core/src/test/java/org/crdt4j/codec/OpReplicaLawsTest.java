@@ -107,6 +107,7 @@ class OpReplicaLawsTest {
     }
 
     /** An operation, with the version that its author had before it. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Made<O>(Tagged<O> operation, byte[] message, VersionVector past) {}
 
     private static final class Run<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
