@@ -265,6 +265,8 @@ final class HouseRulesTest {
             .doNotHaveFullyQualifiedName(ROOT + ".op.OpReplica")
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".replica.ReplicaBuilder")
+            .and()
+            .doNotHaveFullyQualifiedName(ROOT + ".crdt.StandaloneContext")
             .should()
             .accessTargetWhere(Impurity.clockRead());
 
@@ -272,7 +274,7 @@ final class HouseRulesTest {
     @ArchTest
     static final ArchRule noUnseededRandomness = noClasses()
             .that()
-            .doNotHaveFullyQualifiedName(ROOT + ".causality.ReplicaId")
+            .doNotHaveFullyQualifiedName(ROOT + ".causality.ReplicaId$Generator")
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".internal.HashSeed")
             .should()

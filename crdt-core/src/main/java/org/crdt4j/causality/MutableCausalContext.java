@@ -3,6 +3,7 @@ package org.crdt4j.causality;
 
 import java.util.Arrays;
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.internal.BinarySearch;
 import org.crdt4j.internal.GrowingIntervals;
 import org.crdt4j.internal.Intervals;
@@ -392,6 +393,12 @@ public final class MutableCausalContext implements DotCover {
         long[] prefixes = new long[size];
         Arrays.setAll(prefixes, this::prefix);
         return VersionVector.of(origins, prefixes, size);
+    }
+
+    /** Returns the number of replicas that have events here. */
+    @InternalApi
+    public int originCount() {
+        return size;
     }
 
     @Override

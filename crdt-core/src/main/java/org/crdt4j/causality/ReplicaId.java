@@ -35,7 +35,7 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
 
     /** Returns a new identity from a cryptographically secure random generator. */
     public static ReplicaId random() {
-        return of(new SecureRandom().nextLong());
+        return of(Generator.SHARED.nextLong());
     }
 
     /**
@@ -79,5 +79,10 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
     @Override
     public String toString() {
         return Long.toHexString(id) + (incarnation == 0 ? "" : "." + incarnation);
+    }
+
+    /* Creating a generator takes longer than loading a small object. */
+    private static final class Generator {
+        static final SecureRandom SHARED = new SecureRandom();
     }
 }

@@ -15,9 +15,15 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Copies;
+import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.Mergeable;
+import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
@@ -190,6 +196,70 @@ public final class Codec {
     @InternalApi
     public Codec reportingClasses(IntConsumer listener) {
         return new Codec(classes.reportingTo(listener), limits, compressing);
+    }
+
+    /**
+     * Returns the state of an object as bytes for {@link #load} and {@link #mergeInto}. They are those of {@link #encode(CrdtType, Delta)}.
+     *
+     * @throws IllegalArgumentException if the class of an application value is not registered
+     * @throws org.crdt4j.error.LimitExceededException if the bytes would exceed the limits
+     */
+    public byte[] save(Mergeable<?> object) {
+        return encodeAs(object.crdtType(), Copies.self(object).state());
+    }
+
+    /**
+     * Like {@link #save}, but leaves out what a peer has. The peer applies the bytes with {@link #mergeInto}.
+     *
+     * @param peer the {@linkplain Mergeable#version version} of the peer's copy
+     */
+    public byte[] saveSince(Mergeable<?> object, VersionVector peer) {
+        return encodeAs(object.crdtType(), Copies.self(object).deltaSince(Objects.requireNonNull(peer, "peer")));
+    }
+
+    @SuppressWarnings("unchecked") // the type and the delta come from one object
+    private <D extends Delta<D>> byte[] encodeAs(CrdtType<?, D, ?> type, Delta<?> delta) {
+        return encode(type, (D) delta);
+    }
+
+    /**
+     * Creates an object from saved bytes. It has an identity of its own and the system clock.
+     *
+     * @param <T> the class of the object
+     * @param type its type, for instance {@code AddWinsSet.type()}
+     * @throws CorruptDataException if the bytes are cut off or malformed
+     * @throws IncompatibleTypeException if the bytes are of another type
+     * @throws org.crdt4j.error.LimitExceededException if the bytes exceed the limits
+     */
+    public <T extends Crdt<?, ?>> T load(CrdtType<T, ?, ?> type, byte[] saved) {
+        return loadIn(ReplicaContext.forOneObject(), type, saved);
+    }
+
+    /**
+     * Like {@link #load(CrdtType, byte[])}, for the only writable copy. Its state does not grow with each load.
+     *
+     * @param <T> the class of the object
+     * @param identity the identity for its changes, under the conditions of {@link Mergeable#fork(ReplicaId)}
+     */
+    public <T extends Crdt<?, ?>> T load(CrdtType<T, ?, ?> type, byte[] saved, ReplicaId identity) {
+        return loadIn(ReplicaContext.forOneObject(identity), type, saved);
+    }
+
+    private <T extends Crdt<?, ?>> T loadIn(ReplicaContext context, CrdtType<T, ?, ?> type, byte[] saved) {
+        T object = type.create(context);
+        Copies.join((Crdt<?, ?>) object, decode(type, saved));
+        return object;
+    }
+
+    /**
+     * Merges a saved copy or an encoded delta into an object. It refuses bytes as {@link #load(CrdtType, byte[])} does, and then changes
+     * nothing. It does not check the times of writes, as {@link #decode(CrdtType, byte[], HybridTimestamp)} does.
+     *
+     * @return whether the bytes had anything that the object lacked
+     */
+    public boolean mergeInto(Mergeable<?> object, byte[] saved) {
+        Crdt<?, ?> target = Copies.self(object);
+        return Copies.join(target, decode(object.crdtType(), saved));
     }
 
     /**

@@ -6,10 +6,12 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.error.InsufficientRightsException;
@@ -24,6 +26,11 @@ import org.jspecify.annotations.Nullable;
  * only the replica's own rights and needs no communication; without enough rights it is refused, even if the value would allow it. So
  * concurrent decrements all count, and together they never exceed the increments. Concurrent increments and transfers all count too.
  *
+ * <p><b>The merge.</b> The state has the totals of the rights that each replica has created, given to each other replica, and used. They
+ * only grow, and {@link Rights#join} takes the greater one of each.
+ *
+ * <p>This type is also known as {@index B-Counter}.
+ *
  * <p>Request rights from the {@linkplain #richest() richest} peer before your own run out. Transferred rights can be used once the transfer
  * has arrived. The rights of a replica that has left permanently can be {@linkplain #reclaim reclaimed}. A replica
  * that has lost its state must not continue under its old identity.
@@ -36,7 +43,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Balegas et al., "Extending Eventually Consistent Cloud Databases for Enforcing Numeric Invariants", 2015.
  */
-public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInteger>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInteger>>
+        implements Mergeable<BoundedCounter> {
 
     /* rights(i) = R[i][i] + sum of R[j][i] - sum of R[i][j] - U[i]. Replica i knows its own row and U[i] exactly, but may not have received
      * every transfer to it. It may underestimate its rights but never overestimates them, so every decrement is covered. Another replica
@@ -47,6 +56,16 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
 
     private final ReplicaId replica;
     private final ReplicaContext context;
+
+    /** Creates a counter at 0, without rights. It has an identity of its own. */
+    public BoundedCounter() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates a counter at 0, without rights. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public BoundedCounter(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates a counter at 0, without rights.
@@ -62,6 +81,17 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     /** Returns the type descriptor. */
     public static CrdtType<BoundedCounter, Rights, ValueChange<BigInteger>> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<BoundedCounter, ?, ?> crdtType() {
+        return type();
+    }
+
+    @InternalApi
+    @Override
+    public int identityCount() {
+        return state().identityCount();
     }
 
     /**

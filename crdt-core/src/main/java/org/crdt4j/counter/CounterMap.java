@@ -14,11 +14,14 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.ValueChange;
@@ -33,6 +36,12 @@ import org.jspecify.annotations.Nullable;
  * concurrent increments; the remove cancels exactly what its author had seen. Concurrent removes of a key act as one. A key is present from
  * its first increment until it is removed, even if its count returns to 0; an absent key has the count 0.
  *
+ * <p><b>The merge.</b> Each key is merged separately. For each replica the state has its running total, and the total up to which it was
+ * reset. {@link CountStore#join(CountStore, org.crdt4j.causality.JoinScope) CountStore.join} takes the later one of each. The count is
+ * the sum of the differences.
+ *
+ * <p>This type is also known as {@index PNCounterMap}.
+ *
  * <p>Deltas may arrive in any order, late and repeatedly; a lost increment is included in any later one of the same replica and key.
  * Incrementing, removing, reading, and joining a delta of one key take O(replicas). The state is two marks for each key and each replica
  * that counted it. The marks of removed keys are dropped by {@link #compact}: those of its own replica immediately, the others when stable.
@@ -41,7 +50,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Compare Weidner, Almeida, "An Oblivious Observed-Reset Embeddable Replicated Counter", 2022.
  */
-public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapChange<K, ValueChange<BigInteger>>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapChange<K, ValueChange<BigInteger>>>
+        implements Mergeable<CounterMap<K>> {
 
     /* A key holds the store of a resettable counter. Removing the key resets it, which leaves marks that count 0; a key with no other marks
      * is absent. A present key with the count 0 still has different marks, so no other flag is needed. */
@@ -50,6 +61,16 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
                     CounterMap<Object>, DotMap<Object, CountStore>, MapChange<Object, ValueChange<BigInteger>>>
             TYPE = new CausalType<>(
                     "counter-map", DotMap.empty(), CounterMap::new, WireFormat.dotMap(CountStore.format()));
+
+    /** Creates a map without keys. It has an identity of its own. */
+    public CounterMap() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates a map without keys. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public CounterMap(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates a map without keys.
@@ -69,6 +90,11 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     public static <K> CausalType<CounterMap<K>, DotMap<K, CountStore>, MapChange<K, ValueChange<BigInteger>>> type() {
         return (CausalType<CounterMap<K>, DotMap<K, CountStore>, MapChange<K, ValueChange<BigInteger>>>)
                 (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<CounterMap<K>, ?, ?> crdtType() {
+        return CounterMap.<K>type();
     }
 
     /**
@@ -123,6 +149,18 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     @Override
     public boolean isVacant() {
         return size() == 0;
+    }
+
+    /**
+     * Returns whether the store is empty, including what removals leave behind.
+     *
+     * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
+     */
+    @Deprecated
+    @Override
+    @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
+    public boolean isEmpty() {
+        return isStoreEmpty();
     }
 
     /** Returns the current counts by key, of any size, in O(1). */

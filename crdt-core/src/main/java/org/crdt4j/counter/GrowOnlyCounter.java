@@ -2,12 +2,15 @@
 package org.crdt4j.counter;
 
 import java.math.BigInteger;
+import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.platform.Exact;
@@ -18,12 +21,19 @@ import org.crdt4j.platform.Exact;
  * <p>Concurrent increments all count. Deltas may arrive in any order, late and repeatedly; a lost delta is superseded by any later one of
  * the same replica.
  *
+ * <p><b>The merge.</b> The state has one total for each replica, which only that replica raises. {@link #join(Tally)} takes the greater
+ * total of each replica, and the value is their sum.
+ *
+ * <p>This type is also known as {@index G-Counter} or {@index GCounter}.
+ *
  * <p>An increment takes O(1), a join and a value O(replicas). The state is one number for each replica. The total of one replica must fit
  * into a {@code long}; the sum may exceed it, see {@link #bigValue()}. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInteger>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInteger>>
+        implements Mergeable<GrowOnlyCounter> {
 
     /* Only the replica itself raises its number, so the maximum is the newest, and the join loses nothing. */
 
@@ -31,6 +41,11 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
             new LatticeType<>("grow-only-counter", Tally.empty(), GrowOnlyCounter::new, Tally.format());
 
     private final OwnCounts counts;
+
+    /** Creates a counter at 0. It has an identity of its own. */
+    public GrowOnlyCounter() {
+        this(ReplicaContext.forOneObject());
+    }
 
     /**
      * Creates a counter at 0.
@@ -41,13 +56,25 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
         this(replicaContext.replica());
     }
 
-    private GrowOnlyCounter(ReplicaId replica) {
-        counts = new OwnCounts(replica, 1);
+    /** Creates a counter at 0. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public GrowOnlyCounter(ReplicaId identity) {
+        counts = new OwnCounts(Objects.requireNonNull(identity, "identity"), 1);
     }
 
     /** Returns the type descriptor. */
     public static CrdtType<GrowOnlyCounter, Tally, ValueChange<BigInteger>> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<GrowOnlyCounter, ?, ?> crdtType() {
+        return type();
+    }
+
+    @InternalApi
+    @Override
+    public int identityCount() {
+        return counts.all().size();
     }
 
     /**

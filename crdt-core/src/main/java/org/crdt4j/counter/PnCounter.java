@@ -16,6 +16,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
@@ -32,13 +33,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Concurrent increments and decrements all count. Deltas may arrive in any order, late and repeatedly; a lost delta is superseded by
  * later ones of the same replica. The value has no lower bound.
  *
+ * <p><b>The merge.</b> The state has two totals for each replica, of its increments and of its decrements. {@link #join(Tallies)} takes
+ * the greater one of each total. The value is the sum of the increments minus that of the decrements.
+ *
+ * <p>This type is also known as {@index PN-Counter}.
+ *
  * <p>An increment takes O(1), a join and a value O(replicas). The state is two numbers for each replica. The total increments of one
  * replica must fit into a {@code long}, and so must its total decrements; the value may exceed it, see {@link #bigValue()}. Not
  * thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<BigInteger>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<BigInteger>>
+        implements Mergeable<PnCounter> {
 
     /* Two grow-only counters, one for increments and one for decrements, which join independently. Only the replica itself raises its
      * numbers, so the maximum is the newest. */
@@ -51,6 +59,11 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
 
     private final OwnCounts counts;
 
+    /** Creates a counter at 0. It has an identity of its own. */
+    public PnCounter() {
+        this(ReplicaContext.forOneObject());
+    }
+
     /**
      * Creates a counter at 0.
      *
@@ -60,13 +73,25 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
         this(replicaContext.replica());
     }
 
-    private PnCounter(ReplicaId replica) {
-        counts = new OwnCounts(replica, 2);
+    /** Creates a counter at 0. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public PnCounter(ReplicaId identity) {
+        counts = new OwnCounts(Objects.requireNonNull(identity, "identity"), 2);
     }
 
     /** Returns the type descriptor. */
     public static CrdtType<PnCounter, Tallies, ValueChange<BigInteger>> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<PnCounter, ?, ?> crdtType() {
+        return type();
+    }
+
+    @InternalApi
+    @Override
+    public int identityCount() {
+        return counts.all().size();
     }
 
     /**

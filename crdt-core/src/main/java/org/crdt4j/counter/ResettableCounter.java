@@ -9,10 +9,13 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.ValueChange;
@@ -26,16 +29,31 @@ import org.jspecify.annotations.Nullable;
  * Concurrent resets act as one. Deltas may arrive in any order, late and repeatedly; a lost increment is included in any later one of the
  * same replica.
  *
+ * <p><b>The merge.</b> For each replica the state has its running total, and the total up to which it was reset.
+ * {@link CountStore#join(CountStore, org.crdt4j.causality.JoinScope) CountStore.join} takes the later one of each. The count is the sum
+ * of the differences.
+ *
  * <p>All operations take O(replicas). The state is two marks for each replica, regardless of the number of increments and resets. {@link
  * #compact} drops marks that were reset to 0: those of its own replica immediately, the others when everything seen here is stable. The
  * running total of one replica must fit into a {@code long}; the value may exceed it, see {@link #bigValue()}. Not thread-safe.
  *
  * <p>Compare Weidner, Almeida, "An Oblivious Observed-Reset Embeddable Replicated Counter", 2022.
  */
-public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<BigInteger>> {
+public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<BigInteger>>
+        implements Mergeable<ResettableCounter> {
 
     private static final CausalType<ResettableCounter, CountStore, ValueChange<BigInteger>> TYPE =
             new CausalType<>("resettable-counter", CountStore.empty(), ResettableCounter::new, CountStore.format());
+
+    /** Creates a counter at 0. It has an identity of its own. */
+    public ResettableCounter() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates a counter at 0. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public ResettableCounter(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates a counter at 0.
@@ -53,6 +71,11 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     /** Returns the type descriptor. */
     public static CausalType<ResettableCounter, CountStore, ValueChange<BigInteger>> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<ResettableCounter, ?, ?> crdtType() {
+        return type();
     }
 
     /**
@@ -77,6 +100,18 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     @Override
     public boolean isVacant() {
         return store().isZero();
+    }
+
+    /**
+     * Returns whether the store is empty, including what removals leave behind.
+     *
+     * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
+     */
+    @Deprecated
+    @Override
+    @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
+    public boolean isEmpty() {
+        return isStoreEmpty();
     }
 
     /**

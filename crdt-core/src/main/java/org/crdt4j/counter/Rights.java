@@ -225,6 +225,11 @@ public final class Rights implements Delta<Rights>, RunningTotals<Rights> {
         return balances;
     }
 
+    /** Returns the number of replicas that have or had rights. */
+    int identityCount() {
+        return sums().balances.size();
+    }
+
     /**
      * Returns this state with a replica's changes since an earlier state under another identity. The old identity transfers to the new one the
      * rights that these changes have used.

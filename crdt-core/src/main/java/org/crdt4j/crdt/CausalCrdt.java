@@ -50,8 +50,12 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * @param store the initial store, usually empty
      */
     protected CausalCrdt(ReplicaContext replicaContext, S store) {
-        this.replicaContext = Objects.requireNonNull(replicaContext, "replicaContext");
         this.store = Objects.requireNonNull(store, "store");
+        if (replicaContext instanceof SharedContext shared) {
+            this.replicaContext = store.isEmpty() ? shared.forEmptyObject() : shared.forExistingStore();
+        } else {
+            this.replicaContext = Objects.requireNonNull(replicaContext, "replicaContext");
+        }
     }
 
     /**
@@ -395,8 +399,13 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         return new Causal<>(frozenStore(), replicaContext.context().snapshot());
     }
 
+    /** Returns {@link #isStoreEmpty}. The types in which that differs from an empty value deprecate this method. */
+    public boolean isEmpty() {
+        return isStoreEmpty();
+    }
+
     /** Returns whether the store is empty, including invisible entries such as tombstones. */
-    public final boolean isEmpty() {
+    public final boolean isStoreEmpty() {
         return store.isEmpty();
     }
 

@@ -63,7 +63,8 @@ public final class CausalType<T extends CausalCrdt<S, C>, S extends DotStore<S>,
      * @param store the initial store
      */
     public T over(ReplicaContext replicaContext, S store) {
-        return over.apply(replicaContext, store);
+        return over.apply(
+                replicaContext instanceof SharedContext shared ? shared.forExistingStore() : replicaContext, store);
     }
 
     @Override

@@ -121,6 +121,18 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     }
 
     /**
+     * Returns whether the store is empty, including what removals leave behind.
+     *
+     * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
+     */
+    @Deprecated
+    @Override
+    @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
+    public final boolean isEmpty() {
+        return isStoreEmpty();
+    }
+
+    /**
      * Writes a value with the present time.
      *
      * @param value the value, null to remove

@@ -14,12 +14,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the values; they must be immutable
  */
-public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, ValueChange<V>> {
+public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, ValueChange<V>>
+        implements Mergeable<LatticeVariable<V>> {
 
+    private final String name;
     private final Lattice<V> lattice;
 
-    private LatticeVariable(LatticeValue<V> bottom) {
+    /** Creates a variable at the bottom of a lattice, with the type that {@link #type} returns for the same arguments. */
+    public LatticeVariable(String name, Lattice<V> lattice) {
+        this(name, new LatticeValue<>(lattice.bottom(), lattice));
+    }
+
+    private LatticeVariable(String name, LatticeValue<V> bottom) {
         super(bottom);
+        this.name = Objects.requireNonNull(name, "name");
         this.lattice = bottom.lattice();
     }
 
@@ -34,7 +42,12 @@ public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, Value
             String name, Lattice<V> lattice) {
         LatticeValue<V> bottom = new LatticeValue<>(lattice.bottom(), lattice);
         return new LatticeType<>(
-                name, bottom, replicaContext -> new LatticeVariable<>(bottom), LatticeValue.format(lattice));
+                name, bottom, replicaContext -> new LatticeVariable<>(name, bottom), LatticeValue.format(lattice));
+    }
+
+    @Override
+    public CrdtType<LatticeVariable<V>, ?, ?> crdtType() {
+        return type(name, lattice);
     }
 
     @Override

@@ -123,11 +123,15 @@ public interface ReplicaContext extends EventSource {
     }
 
     /**
-     * Creates the context of a standalone object that needs no monotonic clock.
+     * Creates a context for standalone objects that need a clock of the application, and no monotonic clock.
+     *
+     * <p>Several objects may be created from it. Each records separately what it has seen, and {@link #context} is the record of the
+     * first. They draw their event numbers from one sequence, so a state grows by a few bytes whenever another object has written in
+     * between; a context for each object avoids that. They all have one identity, so for a second writable copy of the same object use
+     * {@link Mergeable#fork()}.
      *
      * @param replica the identity of the replica, unique among the replicas of the object
      * @param clock the clock for its writes
-     * @return a context for one object
      */
     static ReplicaContext of(ReplicaId replica, HybridClock clock) {
         return of(replica, clock, () -> {
@@ -136,43 +140,28 @@ public interface ReplicaContext extends EventSource {
     }
 
     /**
-     * Creates the context of a standalone object.
+     * Like {@link #of(ReplicaId, HybridClock)}, with a monotonic clock for leases.
      *
      * @param replica the identity of the replica, unique among the replicas of the object
      * @param clock the clock for its writes
      * @param ticker a monotonic clock in nanoseconds, see {@link #monotonicNanos}
-     * @return a context for one object
      */
     static ReplicaContext of(ReplicaId replica, HybridClock clock, LongSupplier ticker) {
         Objects.requireNonNull(replica, "replica");
         Objects.requireNonNull(clock, "clock");
         Objects.requireNonNull(ticker, "ticker");
-        MutableCausalContext context = new MutableCausalContext();
-        return new ReplicaContext() {
-            @Override
-            public ReplicaId replica() {
-                return replica;
-            }
+        return new SharedContext(replica, clock, ticker);
+    }
 
-            @Override
-            public MutableCausalContext context() {
-                return context;
-            }
+    /** Creates the context of exactly one object, with a random identity and the system clock. */
+    @InternalApi
+    static ReplicaContext forOneObject() {
+        return new StandaloneContext(null);
+    }
 
-            @Override
-            public HybridTimestamp nextTimestamp(HybridTimestamp seen) {
-                return clock.nextAfter(seen);
-            }
-
-            @Override
-            public long nextTime(long seen) {
-                return clock.nextAfter(seen);
-            }
-
-            @Override
-            public long monotonicNanos() {
-                return ticker.getAsLong();
-            }
-        };
+    /** Creates the context of exactly one object, with the system clock. */
+    @InternalApi
+    static ReplicaContext forOneObject(ReplicaId identity) {
+        return new StandaloneContext(Objects.requireNonNull(identity, "identity"));
     }
 }

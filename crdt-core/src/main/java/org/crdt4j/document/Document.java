@@ -18,11 +18,14 @@ import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.NestingMap;
@@ -54,7 +57,8 @@ import org.jspecify.annotations.Nullable;
  * JSON Datatype", 2017; Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
 public final class Document
-        extends NestingMap<Field, FieldObject<?, ?, ?>, FieldStore, Object, MapChange<Path, Optional<Object>>> {
+        extends NestingMap<Field, FieldObject<?, ?, ?>, FieldStore, Object, MapChange<Path, Optional<Object>>>
+        implements Mergeable<Document> {
 
     /** The maximum number of names in a path. */
     public static final int MAX_DEPTH = 16;
@@ -72,6 +76,16 @@ public final class Document
     /* of a nested document: whether its field has no dot */
     private boolean lacksDot;
 
+    /** Creates a document without fields. It has an identity of its own. */
+    public Document() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates a document without fields. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public Document(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
+
     /**
      * Creates a document without fields.
      *
@@ -88,6 +102,11 @@ public final class Document
     /** Returns the type descriptor. */
     public static CausalType<Document, DotMap<Field, KeyStore<FieldStore>>, MapChange<Path, Optional<Object>>> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<Document, ?, ?> crdtType() {
+        return type();
     }
 
     /**

@@ -3,9 +3,12 @@ package org.crdt4j.flag;
 
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
@@ -18,15 +21,29 @@ import org.jspecify.annotations.Nullable;
  * Disabling a flag that is already off is recorded too, and wins against concurrent enables. The flag can be turned on and off any number
  * of times.
  *
+ * <p>This type is also known as {@index DW-Flag}.
+ *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. All operations take O(concurrent events). The state is usually one
  * dot, that of the last enable or disable; after concurrent events it is one dot for each. Not thread-safe.
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
-public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Boolean>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Boolean>>
+        implements Mergeable<DisableWinsFlag> {
 
     private static final CausalType<DisableWinsFlag, RemoveWins, ValueChange<Boolean>> TYPE =
             new CausalType<>("disable-wins-flag", RemoveWins.nothing(), DisableWinsFlag::new, RemoveWins.format());
+
+    /** Creates a flag that is off. It has an identity of its own. */
+    public DisableWinsFlag() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates a flag that is off. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public DisableWinsFlag(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates a flag that is off.
@@ -44,6 +61,11 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
     /** Returns the type descriptor. */
     public static CausalType<DisableWinsFlag, RemoveWins, ValueChange<Boolean>> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<DisableWinsFlag, ?, ?> crdtType() {
+        return type();
     }
 
     /**
@@ -65,6 +87,18 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
     @Override
     public boolean isVacant() {
         return !isEnabled();
+    }
+
+    /**
+     * Returns whether the store is empty, including what removals leave behind.
+     *
+     * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
+     */
+    @Deprecated
+    @Override
+    @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
+    public boolean isEmpty() {
+        return isStoreEmpty();
     }
 
     /** Turns the flag on; a concurrent disable wins against this. */

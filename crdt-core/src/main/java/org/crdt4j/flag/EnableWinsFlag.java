@@ -3,9 +3,12 @@ package org.crdt4j.flag;
 
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
@@ -17,18 +20,32 @@ import org.jspecify.annotations.Nullable;
  * <p>If the flag is enabled and disabled concurrently, it is on. A disable cancels exactly the enables that its author had seen. Concurrent
  * enables act as one; the flag is off when all of them were seen and disabled. The flag can be turned on and off any number of times.
  *
+ * <p>This type is also known as {@index EW-Flag}.
+ *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps: a disable also takes effect if it arrives before the enable that it
  * cancels. All operations take O(concurrent enables). There are no tombstones. Not thread-safe.
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018; Brown et al., "Riak DT Map", 2014.
  */
-public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean>>
+        implements Mergeable<EnableWinsFlag> {
 
     /* The flag is on as long as it has a dot. An enable replaces its dots with a new one; a disable removes them all. If a version vector
      * recorded the disabled enables instead, a disable would also cancel enables that it has not seen. */
 
     private static final CausalType<EnableWinsFlag, DotSet, ValueChange<Boolean>> TYPE =
             new CausalType<>("enable-wins-flag", DotSet.empty(), EnableWinsFlag::new, WireFormat.dotSet());
+
+    /** Creates a flag that is off. It has an identity of its own. */
+    public EnableWinsFlag() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates a flag that is off. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public EnableWinsFlag(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates a flag that is off.
@@ -46,6 +63,11 @@ public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean
     /** Returns the type descriptor. */
     public static CausalType<EnableWinsFlag, DotSet, ValueChange<Boolean>> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<EnableWinsFlag, ?, ?> crdtType() {
+        return type();
     }
 
     /**

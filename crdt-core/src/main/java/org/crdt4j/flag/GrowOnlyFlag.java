@@ -3,9 +3,11 @@ package org.crdt4j.flag;
 
 import java.util.Objects;
 import org.crdt4j.causality.Reissuable;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
@@ -21,10 +23,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueChange<Boolean>> {
+public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueChange<Boolean>>
+        implements Mergeable<GrowOnlyFlag> {
 
     private static final LatticeType<GrowOnlyFlag, State, ValueChange<Boolean>> TYPE =
             new LatticeType<>("grow-only-flag", State.OFF, GrowOnlyFlag::new, State.FORMAT);
+
+    /** Creates a flag that is off. */
+    public GrowOnlyFlag() {
+        this(ReplicaContext.forOneObject());
+    }
 
     /**
      * Creates a flag that is off.
@@ -39,6 +47,11 @@ public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueCha
     /** Returns the type descriptor. */
     public static LatticeType<GrowOnlyFlag, State, ValueChange<Boolean>> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<GrowOnlyFlag, ?, ?> crdtType() {
+        return type();
     }
 
     /**

@@ -40,6 +40,11 @@ public final class LiveMaxima {
         return present;
     }
 
+    /** Returns the number of rows. */
+    public int size() {
+        return highs.length;
+    }
+
     /** Returns the position of a key, or {@code -(insertion point + 1)}; valid until another key is added. */
     public int indexOf(long high, int low) {
         return Maxima.indexOf(highs, lows, high, low);

@@ -15,11 +15,14 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LogChange;
 import org.crdt4j.crdt.LogEntry;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the posted items
  */
-public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
+public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> implements Mergeable<CausalLog<E>> {
 
     /* LogStore explains why its join is correct, Timeline why its order is.
      *
@@ -56,6 +59,16 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
 
     private static final CausalType<CausalLog<Object>, LogStore<Object>, LogChange<Object>> TYPE = new CausalType<>(
             "causal-log", LogStore.empty(), CausalLog::new, LogStore.formatWithParents(WireFormat.value()));
+
+    /** Creates an empty log. It has an identity of its own. */
+    public CausalLog() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty log. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public CausalLog(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates an empty log.
@@ -78,6 +91,11 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
     @SuppressWarnings("unchecked")
     public static <E> CausalType<CausalLog<E>, LogStore<E>, LogChange<E>> type() {
         return (CausalType<CausalLog<E>, LogStore<E>, LogChange<E>>) (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<CausalLog<E>, ?, ?> crdtType() {
+        return CausalLog.<E>type();
     }
 
     private Timeline<E> timeline() {

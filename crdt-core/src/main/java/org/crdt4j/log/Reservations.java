@@ -14,10 +14,13 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LogEntry;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -43,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Helland, Campbell, "Building on Quicksand", 2009 (memories, guesses and apologies); Terry et al., "Managing Update Conflicts in
  * Bayou", 1995.
  */
-public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.Change> {
+public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.Change>
+        implements Mergeable<Reservations> {
 
     /* The store has the events: units above 0 are restocked, units below 0 are reserved. Events have no parents. They are not needed, since
      * a hybrid time is later than everything that its author had seen.
@@ -53,6 +57,16 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
 
     private static final CausalType<Reservations, LogStore<Long>, Change> TYPE =
             new CausalType<>("reservations", LogStore.empty(), Reservations::new, LogStore.format(new UnitsFormat()));
+
+    /** Creates a ledger without stock. It has an identity of its own. */
+    public Reservations() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates a ledger without stock. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public Reservations(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates a ledger without stock.
@@ -70,6 +84,11 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
     /** Returns the type descriptor. */
     public static CausalType<Reservations, LogStore<Long>, Change> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<Reservations, ?, ?> crdtType() {
+        return type();
     }
 
     /**

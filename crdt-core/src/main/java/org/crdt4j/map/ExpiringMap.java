@@ -24,9 +24,11 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.LastWriterWinsCrdt;
 import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
@@ -39,6 +41,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The newest write of a key wins: the greatest time, then the greater replica identity, then the later event. A removal is a write, and
  * so is a renewal, which writes the value that its author saw again. A put that is concurrent with a renewal of the previous value
  * therefore wins only if it is later: each key should have one owner that puts and renews it.
+ *
+ * <p><b>The merge.</b> Each write has a time and a dot, which is its unique name, and replaces the writes of its key that its author had
+ * seen. {@link DotFun#join} keeps the writes that neither side has replaced, and
+ * {@link LastWriterWins#newest} selects the one that is shown. Each copy measures the leases itself, from the moment at
+ * which it receives or loads a write.
  *
  * <p>An entry <b>expires</b> at a replica when no newer write of its key has arrived there for the duration of the lease, measured by the
  * replica's own monotonic clock. Clocks are never compared. The entries of a disconnected owner expire at each of the other replicas at its
@@ -57,7 +64,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Gray, Cheriton, "Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency", 1989.
  */
-public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, MapChange<K, RegisterChange<V>>> {
+public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, MapChange<K, RegisterChange<V>>>
+        implements Mergeable<ExpiringMap<K, V>> {
 
     /* The state and its join are those of a last-writer-wins map. A watch belongs to the newest write of a key and starts with it; it is
      * not part of the state. An entry is visible unless the watch of this very write has expired. Watches of superseded writes stay in the
@@ -116,6 +124,16 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         }
     }
 
+    /** Creates an empty map. It has an identity of its own. */
+    public ExpiringMap() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty map. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public ExpiringMap(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
+
     /**
      * Creates an empty map.
      *
@@ -138,6 +156,11 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
                     type() {
         return (CausalType<ExpiringMap<K, V>, DotMap<K, DotFun<Stamped<Leased<V>>>>, MapChange<K, RegisterChange<V>>>)
                 (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<ExpiringMap<K, V>, ?, ?> crdtType() {
+        return ExpiringMap.<K, V>type();
     }
 
     /**

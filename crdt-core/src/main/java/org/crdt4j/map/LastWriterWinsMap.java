@@ -13,13 +13,16 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.TimedWrites;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.LastWriterWinsCrdt;
 import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
@@ -33,6 +36,12 @@ import org.jspecify.annotations.Nullable;
  * seen, and loses against newer ones. Different keys are independent. Times are hybrid: a write is never older than the writes of the key
  * that its author had seen. Writes that lose are reported to the observer as overruled, unless the key was absent and still is.
  *
+ * <p><b>The merge.</b> Each write has a time and a dot, which is its unique name, and replaces the writes of its key that its author had
+ * seen. {@link DotFun#join} keeps the writes that neither side has replaced, and
+ * {@link LastWriterWins#newest} selects the one that is shown. A removal is a write without a value.
+ *
+ * <p>This type is also known as {@index LWW-Map} or {@index LWWMap}.
+ *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Putting, removing, lookups, and joining a delta of one key take O(1);
  * joining a whole state takes O(keys of both). A removed key stays as a tombstone until {@link #compact} is called with a version that
  * shows that every replica has seen the removal and the writes that it overruled. Do not compact a map while writes with older explicit
@@ -40,7 +49,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapChange<K, RegisterChange<V>>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapChange<K, RegisterChange<V>>>
+        implements Mergeable<LastWriterWinsMap<K, V>> {
 
     private static final CausalType<
                     LastWriterWinsMap<Object, Object>,
@@ -51,6 +62,16 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
                     DotMap.empty(),
                     LastWriterWinsMap::new,
                     WireFormat.dotMap(LastWriterWins.format()));
+
+    /** Creates an empty map. It has an identity of its own. */
+    public LastWriterWinsMap() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty map. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public LastWriterWinsMap(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates an empty map.
@@ -71,6 +92,11 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
             CausalType<LastWriterWinsMap<K, V>, DotMap<K, DotFun<Stamped<V>>>, MapChange<K, RegisterChange<V>>> type() {
         return (CausalType<LastWriterWinsMap<K, V>, DotMap<K, DotFun<Stamped<V>>>, MapChange<K, RegisterChange<V>>>)
                 (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<LastWriterWinsMap<K, V>, ?, ?> crdtType() {
+        return LastWriterWinsMap.<K, V>type();
     }
 
     /**

@@ -10,10 +10,13 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
@@ -27,13 +30,21 @@ import org.jspecify.annotations.Nullable;
  * that value stays, and the other values that the removal had seen are removed. Concurrent puts of one value under one key act as one.
  * Removes and clears cancel exactly the puts that their author had seen. A key is present while it has a value.
  *
+ * <p><b>The merge.</b> Each put gives its pair of key and value a dot, which is the unique name of that put. A dot stays if both sides
+ * have it, or if one side has it and the other has not seen it; a side that has seen a dot and lacks it has removed it. A pair is present
+ * while it has a dot. {@link DotSet#join} applies this rule to the dots of one pair.
+ *
+ * <p>This type is also known as {@index OR-MultiMap} or {@index ORMultiMap}.
+ *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Putting or removing a value, lookups, and joining a delta of one value
  * take O(1); removing a key takes O(its values). There are no
  * tombstones. Keys and values need {@code equals} and {@code hashCode} and must be immutable. Not thread-safe.
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
-public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>>, MapChange<K, SetChange<V>>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>>, MapChange<K, SetChange<V>>>
+        implements Mergeable<MultiMap<K, V>> {
 
     /* A value is under its key as long as it has a dot, like an element of an add-wins set. A dot map of dot maps is itself a dot store,
      * whose join compares key by key and value by value with the contexts of the whole map. So keys need no dots of their own. */
@@ -44,6 +55,16 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
                     MapChange<Object, SetChange<Object>>>
             TYPE = new CausalType<>(
                     "multi-map", DotMap.empty(), MultiMap::new, WireFormat.dotMap(WireFormat.dotSetMap()));
+
+    /** Creates an empty map. It has an identity of its own. */
+    public MultiMap() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty map. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public MultiMap(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates an empty map.
@@ -63,6 +84,11 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
     public static <K, V> CausalType<MultiMap<K, V>, DotMap<K, DotMap<V, DotSet>>, MapChange<K, SetChange<V>>> type() {
         return (CausalType<MultiMap<K, V>, DotMap<K, DotMap<V, DotSet>>, MapChange<K, SetChange<V>>>)
                 (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<MultiMap<K, V>, ?, ?> crdtType() {
+        return MultiMap.<K, V>type();
     }
 
     /** Returns whether a value is under a key. */

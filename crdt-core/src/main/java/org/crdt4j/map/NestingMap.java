@@ -119,6 +119,18 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return sizeOf(frozenStore()) == 0;
     }
 
+    /**
+     * Returns whether the store is empty, including what removals leave behind.
+     *
+     * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
+     */
+    @Deprecated
+    @Override
+    @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
+    public final boolean isEmpty() {
+        return isStoreEmpty();
+    }
+
     /** Returns the values of the children by key. Takes O(keys), plus the time for these values. */
     @Override
     public final Map<K, Object> value() {

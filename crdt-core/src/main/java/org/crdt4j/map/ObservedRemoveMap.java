@@ -7,10 +7,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
 
@@ -20,6 +23,13 @@ import org.crdt4j.crdt.WireFormat;
  * <p>Concurrent updates of one key are joined by the rules of the child's type. If a key is updated and removed concurrently, it stays with
  * what the update wrote; the removal cancels exactly what its author had seen of the child. A clear removes every key that its author had
  * seen. A key whose child became empty stays until it is removed.
+ *
+ * <p><b>The merge.</b> Each update gives its key a dot, which is the unique name of that update. A dot stays if both sides have it, or if
+ * one side has it and the other has not seen it; a side that has seen a dot and lacks it has removed it. {@link KeyStore#join} applies
+ * this rule to one key, and merges its two children by the rule of their type. A key is present while it has a dot or its child has
+ * content.
+ *
+ * <p>This type is also known as {@index OR-Map} or {@index ORMap}.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Lookups, updating, removing, and joining a delta of one key take O(1)
  * plus the cost of the child. There are no tombstones, except those of the children (a counter keeps its
@@ -32,10 +42,21 @@ import org.crdt4j.crdt.WireFormat;
  * @param <S> the dot store of a child
  * @param <C> the change reports of a child
  */
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
 public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends DotStore<S>, C>
-        extends NestingMap<K, T, S, C, MapChange<K, Optional<C>>> {
+        extends NestingMap<K, T, S, C, MapChange<K, Optional<C>>> implements Mergeable<ObservedRemoveMap<K, T, S, C>> {
 
     private final CausalType<T, S, C> childType;
+
+    /** Creates an empty map with children of a type, for instance {@code AddWinsSet.type()}. It has an identity of its own. */
+    public ObservedRemoveMap(CausalType<T, S, C> childType) {
+        this(ReplicaContext.forOneObject(), childType);
+    }
+
+    /** Creates an empty map. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public ObservedRemoveMap(ReplicaId identity, CausalType<T, S, C> childType) {
+        this(ReplicaContext.forOneObject(identity), childType);
+    }
 
     /**
      * Creates an empty map.
@@ -51,6 +72,18 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
             ReplicaContext replicaContext, CausalType<T, S, C> childType, DotMap<K, KeyStore<S>> store) {
         super(replicaContext, store);
         this.childType = Objects.requireNonNull(childType, "childType");
+    }
+
+    /**
+     * Creates an empty map whose type need not be spelled: {@code var carts = ObservedRemoveMap.create(String.class,
+     * AddWinsSet.<String>type())}. It has an identity of its own.
+     *
+     * @param keyClass the class of the keys, which only guides the compiler
+     */
+    public static <K, T extends CausalCrdt<S, C>, S extends DotStore<S>, C> ObservedRemoveMap<K, T, S, C> create(
+            Class<K> keyClass, CausalType<T, S, C> childType) {
+        Objects.requireNonNull(keyClass, "keyClass");
+        return new ObservedRemoveMap<>(childType);
     }
 
     /**
@@ -70,6 +103,11 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
                 DotMap.empty(),
                 (replicaContext, store) -> new ObservedRemoveMap<>(replicaContext, childType, store),
                 WireFormat.dotMap(KeyStore.format(childType.storeFormat())));
+    }
+
+    @Override
+    public CrdtType<ObservedRemoveMap<K, T, S, C>, ?, ?> crdtType() {
+        return ObservedRemoveMap.<K, T, S, C>of(childType);
     }
 
     /** Returns whether a key is present. */

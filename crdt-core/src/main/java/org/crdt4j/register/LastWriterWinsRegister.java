@@ -8,11 +8,14 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LastWriterWins;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +28,21 @@ import org.jspecify.annotations.Nullable;
  * the writes that its author had seen, even if the author's clock is slow. A clear removes the writes that its author had seen; a
  * concurrent assignment stays. Writes that lose are reported to the observer as overruled.
  *
+ * <p><b>The merge.</b> Each write has a time and a dot, which is its unique name, and replaces the writes that its author had seen.
+ * {@link DotFun#join} keeps the writes that neither side has replaced, and
+ * {@link LastWriterWins#newest} selects the one that is shown.
+ *
+ * <p>This type is also known as {@index LWW-Register} or {@index LWWRegister}.
+ *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. All operations take O(concurrent writes). A concurrent write that lost
  * stays in the state until the next assignment; if it were dropped earlier, replicas could differ after a clear. Values must be immutable.
  * Not thread-safe.
  *
  * <p>Johnson, Thomas, "The maintenance of duplicate databases", RFC 677, 1975; Kulkarni et al., "Logical Physical Clocks", 2014.
  */
-public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V>>, RegisterChange<V>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V>>, RegisterChange<V>>
+        implements Mergeable<LastWriterWinsRegister<V>> {
 
     /* Losing writes are only dropped by local writes, which supersede what they saw. Dropping them inside the join would not be
      * associative: with a at 10, b at 5 and a removal of a, the result would depend on whether a was joined with b before its removal.
@@ -41,6 +52,16 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
     private static final CausalType<LastWriterWinsRegister<Object>, DotFun<Stamped<Object>>, RegisterChange<Object>>
             TYPE = new CausalType<>(
                     "last-writer-wins-register", DotFun.empty(), LastWriterWinsRegister::new, LastWriterWins.format());
+
+    /** Creates a register without a value. It has an identity of its own. */
+    public LastWriterWinsRegister() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates a register without a value. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public LastWriterWinsRegister(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates a register without a value.
@@ -60,6 +81,11 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
     public static <V> CausalType<LastWriterWinsRegister<V>, DotFun<Stamped<V>>, RegisterChange<V>> type() {
         return (CausalType<LastWriterWinsRegister<V>, DotFun<Stamped<V>>, RegisterChange<V>>)
                 (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<LastWriterWinsRegister<V>, ?, ?> crdtType() {
+        return LastWriterWinsRegister.<V>type();
     }
 
     /**

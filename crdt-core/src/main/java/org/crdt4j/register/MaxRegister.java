@@ -6,6 +6,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.LatticeValue;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 
@@ -17,6 +18,9 @@ import org.crdt4j.crdt.ValueChange;
  * of different scale, their {@code toString} decides; if values cannot be compared, the name of their class does. So all replicas decide
  * alike. NaN is greater than all other numbers.
  *
+ * <p><b>The merge.</b> {@link LatticeValue#join} keeps the greater of the two values, in the order of
+ * {@link Lattice#maxOf()}.
+ *
  * <p>Deltas may arrive in any order, late and repeatedly; a lost delta is superseded by any later one with a greater value. All operations
  * take O(1). The state is one value. Not thread-safe.
  *
@@ -24,9 +28,15 @@ import org.crdt4j.crdt.ValueChange;
  *
  * @param <V> the values; they must be immutable
  */
-public final class MaxRegister<V extends Comparable<? super V>> extends ExtremeRegister<V> {
+public final class MaxRegister<V extends Comparable<? super V>> extends ExtremeRegister<V>
+        implements Mergeable<MaxRegister<V>> {
 
     /* The maximum is the join of a total order, so the state is only the value. */
+
+    /** Creates a register without a value. */
+    public MaxRegister() {
+        this(ReplicaContext.forOneObject());
+    }
 
     /**
      * Creates a register without a value.
@@ -46,5 +56,10 @@ public final class MaxRegister<V extends Comparable<? super V>> extends ExtremeR
                 new LatticeValue<>(lattice.bottom(), lattice),
                 MaxRegister::new,
                 LatticeValue.format(lattice));
+    }
+
+    @Override
+    public CrdtType<MaxRegister<V>, ?, ?> crdtType() {
+        return MaxRegister.<V>type();
     }
 }

@@ -11,9 +11,12 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
@@ -25,12 +28,19 @@ import org.jspecify.annotations.Nullable;
  * <p>An assignment replaces exactly the values that its author had seen. Concurrent assignments are all kept until a replica that has seen
  * them assigns again; equal values are shown once. A clear removes the values that its author had seen; a concurrent assignment stays.
  *
+ * <p><b>The merge.</b> Each assignment has a dot, which is its unique name, and replaces the assignments that its author had seen.
+ * {@link DotFun#join} keeps those that neither side has replaced, and all of them are shown.
+ *
+ * <p>This type is also known as {@index MV-Register} or {@index MVRegister}.
+ *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. All operations take O(concurrent values). There are no tombstones.
  * Values must be immutable. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChange<Set<V>>> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChange<Set<V>>>
+        implements Mergeable<MultiValueRegister<V>> {
 
     private static final CausalType<MultiValueRegister<Object>, DotFun<Object>, ValueChange<Set<Object>>> TYPE =
             new CausalType<>(
@@ -38,6 +48,16 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
                     DotFun.empty(),
                     MultiValueRegister::new,
                     WireFormat.dotFun(WireFormat.value()));
+
+    /** Creates a register without a value. It has an identity of its own. */
+    public MultiValueRegister() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates a register without a value. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public MultiValueRegister(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates a register without a value.
@@ -56,6 +76,11 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
     @SuppressWarnings("unchecked")
     public static <V> CausalType<MultiValueRegister<V>, DotFun<V>, ValueChange<Set<V>>> type() {
         return (CausalType<MultiValueRegister<V>, DotFun<V>, ValueChange<Set<V>>>) (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<MultiValueRegister<V>, ?, ?> crdtType() {
+        return MultiValueRegister.<V>type();
     }
 
     /**

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.register;
 
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.LatticeValue;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ValueChange;
 import org.jspecify.annotations.Nullable;
 
@@ -15,21 +17,32 @@ import org.jspecify.annotations.Nullable;
  * to the first stage that comes after both, as declared in {@link Stages}: for instance, captured and rejected lead to disputed. Advancing
  * to a stage that was already passed changes nothing.
  *
+ * <p><b>The merge.</b> {@link Stages#join} takes the first stage that can be reached from the stages of both sides.
+ *
  * <p>Deltas may arrive in any order, late and repeatedly; a lost delta is superseded by any later one. All operations take O(1). The state
  * is the name of a stage. Not thread-safe.
  *
  * <p>Baquero, Almeida, Cunha, Ferreira, "Composition in State-based Replicated Data Types", 2017.
  */
-public final class StageRegister extends LatticeCrdt<LatticeValue<String>, ValueChange<String>> {
+public final class StageRegister extends LatticeCrdt<LatticeValue<String>, ValueChange<String>>
+        implements Mergeable<StageRegister> {
 
     /* The state is an element of a finite join-semilattice, whose joins Stages has computed and checked. Stages are sent by name: a number
      * would mean another stage at a replica that knows more of them. */
 
+    private static final String UNNAMED = "stage-register";
+
+    private final String typeName;
     private final Stages stages;
 
     /** Creates a register in the first stage. */
     public StageRegister(Stages stages) {
+        this(UNNAMED, stages);
+    }
+
+    private StageRegister(String typeName, Stages stages) {
         super(new LatticeValue<>(stages.bottom(), stages));
+        this.typeName = typeName;
         this.stages = stages;
     }
 
@@ -41,11 +54,28 @@ public final class StageRegister extends LatticeCrdt<LatticeValue<String>, Value
      * @return the type descriptor
      */
     public static CrdtType<StageRegister, LatticeValue<String>, ValueChange<String>> of(String name, Stages stages) {
+        return named(UNNAMED + "(" + name + ")", stages);
+    }
+
+    /** Returns the type of the registers that the constructor creates. */
+    public static CrdtType<StageRegister, LatticeValue<String>, ValueChange<String>> type(Stages stages) {
+        return named(UNNAMED, stages);
+    }
+
+    /** Returns the type that has a given {@linkplain CrdtType#name full name}. */
+    @InternalApi
+    public static CrdtType<StageRegister, LatticeValue<String>, ValueChange<String>> named(
+            String typeName, Stages stages) {
         return new LatticeType<>(
-                "stage-register(" + name + ")",
+                typeName,
                 new LatticeValue<>(stages.bottom(), stages),
-                replicaContext -> new StageRegister(stages),
+                replicaContext -> new StageRegister(typeName, stages),
                 LatticeValue.format(stages));
+    }
+
+    @Override
+    public CrdtType<StageRegister, ?, ?> crdtType() {
+        return named(typeName, stages);
     }
 
     /**

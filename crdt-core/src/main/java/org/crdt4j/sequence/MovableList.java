@@ -11,10 +11,13 @@ import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.ListChange;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the values
  */
 public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Item<E>>>, ListChange<E>>
-        implements EditableList<E> {
+        implements EditableList<E>, Mergeable<MovableList<E>> {
 
     /* The key of an item is the event that added it, except in a KeyOrder. A write replaces all writes that its author has seen, and contains their merged
      * result. */
@@ -55,6 +58,16 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
 
     /* built on demand, possibly by several readers at once */
     private volatile @Nullable Items<E> items;
+
+    /** Creates an empty list. It has an identity of its own. */
+    public MovableList() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty list. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public MovableList(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /** Creates an empty list. */
     public MovableList(ReplicaContext replicaContext) {
@@ -73,6 +86,11 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
     @SuppressWarnings("unchecked")
     public static <E> CausalType<MovableList<E>, DotMap<String, DotFun<Item<E>>>, ListChange<E>> type() {
         return (CausalType<MovableList<E>, DotMap<String, DotFun<Item<E>>>, ListChange<E>>) (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<MovableList<E>, ?, ?> crdtType() {
+        return MovableList.<E>type();
     }
 
     Items<E> items() {

@@ -215,6 +215,18 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
         return order().length() == 0;
     }
 
+    /**
+     * Returns whether the store is empty, including what removals leave behind.
+     *
+     * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
+     */
+    @Deprecated
+    @Override
+    @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
+    public final boolean isEmpty() {
+        return isStoreEmpty();
+    }
+
     @Override
     public final @Nullable C change(SequenceStore before, SequenceStore after) {
         return change(before.order(), after.order());

@@ -18,10 +18,13 @@ import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.RichTextChange;
@@ -47,10 +50,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Litt, Lim, Kleppmann, van Hardenberg, "Peritext: A CRDT for Collaborative Rich Text Editing", 2022.
  */
-public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
+public final class RichText extends EditableCrdt<RichStore, RichTextChange> implements Mergeable<RichText> {
 
     private static final CausalType<RichText, RichStore, RichTextChange> TYPE =
             new CausalType<>("rich-text", RichStore.EMPTY, RichText::new, RichStore.format());
+
+    /** Creates an empty text. It has an identity of its own. */
+    public RichText() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty text. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public RichText(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /** Creates an empty text. */
     public RichText(ReplicaContext replicaContext) {
@@ -64,6 +77,11 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     /** Returns the type descriptor. */
     public static CausalType<RichText, RichStore, RichTextChange> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<RichText, ?, ?> crdtType() {
+        return type();
     }
 
     private Order order() {
@@ -373,6 +391,18 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     @Override
     public boolean isVacant() {
         return length() == 0;
+    }
+
+    /**
+     * Returns whether the store is empty, including what removals leave behind.
+     *
+     * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
+     */
+    @Deprecated
+    @Override
+    @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
+    public boolean isEmpty() {
+        return isStoreEmpty();
     }
 
     @Override

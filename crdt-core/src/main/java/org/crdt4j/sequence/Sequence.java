@@ -6,9 +6,12 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.ListChange;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 
 /**
@@ -23,7 +26,7 @@ import org.crdt4j.crdt.ReplicaContext;
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
-public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements EditableList<E> {
+public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements EditableList<E>, Mergeable<Sequence<E>> {
 
     private static final CausalType<Sequence<Object>, SequenceStore, ListChange<Object>> TYPE = new CausalType<>(
             "sequence",
@@ -31,6 +34,16 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
             Sequence::new,
             new SequenceFormat(Content.VALUES),
             new DeltaFormat(Content.VALUES));
+
+    /** Creates an empty list. It has an identity of its own. */
+    public Sequence() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty list. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public Sequence(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /** Creates an empty list. */
     public Sequence(ReplicaContext replicaContext) {
@@ -45,6 +58,11 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
     @SuppressWarnings("unchecked")
     public static <E> CausalType<Sequence<E>, SequenceStore, ListChange<E>> type() {
         return (CausalType<Sequence<E>, SequenceStore, ListChange<E>>) (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<Sequence<E>, ?, ?> crdtType() {
+        return Sequence.<E>type();
     }
 
     @Override

@@ -3,8 +3,11 @@ package org.crdt4j.sequence;
 
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.TextChange;
 
@@ -31,7 +34,7 @@ import org.crdt4j.crdt.TextChange;
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
-public final class Text extends OrderedCrdt<TextChange> {
+public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Text> {
 
     private static final CausalType<Text, SequenceStore, TextChange> TYPE = new CausalType<>(
             "text",
@@ -39,6 +42,16 @@ public final class Text extends OrderedCrdt<TextChange> {
             Text::new,
             new SequenceFormat(Content.TEXT),
             new DeltaFormat(Content.TEXT));
+
+    /** Creates an empty text. It has an identity of its own. */
+    public Text() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty text. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public Text(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /** Creates an empty text. */
     public Text(ReplicaContext replicaContext) {
@@ -52,6 +65,11 @@ public final class Text extends OrderedCrdt<TextChange> {
     /** Returns the type descriptor. */
     public static CausalType<Text, SequenceStore, TextChange> type() {
         return TYPE;
+    }
+
+    @Override
+    public CrdtType<Text, ?, ?> crdtType() {
+        return type();
     }
 
     /**

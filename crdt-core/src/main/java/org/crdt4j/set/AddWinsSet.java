@@ -20,6 +20,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
@@ -35,6 +37,13 @@ import org.jspecify.annotations.Nullable;
  * added again, any number of times. If it then has other content that {@code equals} ignores, all replicas get that content, and one that
  * receives both changes at once reports the element as added.
  *
+ * <p><b>The merge.</b> Each add gives its element a dot, which is the unique name of that add, and each copy records the dots that it has
+ * seen. A dot stays if both sides have it, or if one side has it and the other has not seen it; a side that has seen a dot and lacks it
+ * has removed it. An element is present while it has a dot. {@link DotSet#join} applies this rule to the dots of one
+ * element.
+ *
+ * <p>This type is also known as {@index OR-Set}, {@index ORSet}, {@index ORSWOT} or {@index AW-Set}.
+ *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps: a remove also takes effect if it arrives before the add that it
  * cancels.
  *
@@ -45,13 +54,25 @@ import org.jspecify.annotations.Nullable;
  * <p>Bieniusa et al., "An Optimized Conflict-free Replicated Set", 2012; Almeida, Shoker, Baquero, "Delta State Replicated Data Types",
  * 2018.
  */
-public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange<E>> implements ReadableSet<E> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange<E>>
+        implements ReadableSet<E>, Mergeable<AddWinsSet<E>> {
 
     /* An element is in the set as long as it has a dot. An add replaces its dots with a new one, so there is usually one dot; an element
      * that was added concurrently has one for each add that is not superseded. */
 
     private static final CausalType<AddWinsSet<Object>, DotMap<Object, DotSet>, SetChange<Object>> TYPE =
             new CausalType<>("add-wins-set", DotMap.empty(), AddWinsSet::new, WireFormat.dotSetMap());
+
+    /** Creates an empty set. It has an identity of its own. */
+    public AddWinsSet() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty set. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public AddWinsSet(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates an empty set.
@@ -70,6 +91,11 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
     @SuppressWarnings("unchecked")
     public static <E> CausalType<AddWinsSet<E>, DotMap<E, DotSet>, SetChange<E>> type() {
         return (CausalType<AddWinsSet<E>, DotMap<E, DotSet>, SetChange<E>>) (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<AddWinsSet<E>, ?, ?> crdtType() {
+        return AddWinsSet.<E>type();
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.crdt4j.crdt.Lattice.Both;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.LatticeValue;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The participants are sealed once, together with the number of confirmations required: all, or N. Confirmations may arrive before the
  * seal, by any participant at any replica; confirmations of others do not count. As soon as a replica knows enough of them, the set is
  * confirmed there permanently: no later event changes that.
+ *
+ * <p><b>The merge.</b> {@link LatticeValue#join} takes the union of the confirmations, and for each sealed set of
+ * participants the least number that is required.
  *
  * <p>Concurrent confirmations all count. Concurrent seals of the same participants require the smaller number. Concurrent seals of
  * different participants are independent: the set is confirmed when one of them is satisfied. If all of them were required, a late seal
@@ -41,13 +45,19 @@ import org.jspecify.annotations.Nullable;
  * @param <P> the participants
  */
 public final class ConfirmationSet<P>
-        extends LatticeCrdt<LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>>, ValueChange<Confirmation<P>>> {
+        extends LatticeCrdt<LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>>, ValueChange<Confirmation<P>>>
+        implements Mergeable<ConfirmationSet<P>> {
 
     /* The state is a map from each sealed set of participants to the least number required of them, and the union of the confirmations. As
      * either grows, "some seal is satisfied" can only become true, which makes it safe to act on the result. */
 
     private final Lattice<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> lattice;
     private final List<Runnable> waiting = new ArrayList<>();
+
+    /** Creates a set without participants and confirmations. */
+    public ConfirmationSet() {
+        this(ReplicaContext.forOneObject());
+    }
 
     /**
      * Creates a set without participants and confirmations.
@@ -81,6 +91,11 @@ public final class ConfirmationSet<P>
                 ConfirmationSet::new,
                 WireFormat.of(
                         lattice.format(), LatticeValue::value, value -> new LatticeValue<>(checked(value), lattice)));
+    }
+
+    @Override
+    public CrdtType<ConfirmationSet<P>, ?, ?> crdtType() {
+        return ConfirmationSet.<P>type();
     }
 
     private static <P> Both<Map<Set<P>, Optional<Integer>>, Set<P>> checked(

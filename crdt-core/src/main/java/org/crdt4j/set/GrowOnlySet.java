@@ -7,8 +7,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 
@@ -18,6 +20,10 @@ import org.crdt4j.crdt.SetChange;
  * <p>Concurrent adds all take effect; several adds of one element act as one. Elements cannot be removed. Deltas may arrive in any order,
  * late and repeatedly.
  *
+ * <p><b>The merge.</b> {@link #join(Elements)} takes the union of the elements.
+ *
+ * <p>This type is also known as {@index G-Set} or {@index GSet}.
+ *
  * <p>Adding, lookups, and joining a delta of one element take O(1); joining a whole state takes O(its elements). There is no metadata, so
  * the elements that a peer lacks cannot be determined and the peer gets the whole state. Elements need {@code equals} and {@code hashCode}
  * and must not be changed while they are in the set. Not thread-safe.
@@ -26,12 +32,19 @@ import org.crdt4j.crdt.SetChange;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>> implements ReadableSet<E> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
+        implements ReadableSet<E>, Mergeable<GrowOnlySet<E>> {
 
     private static final LatticeType<GrowOnlySet<Object>, Elements<Object>, SetChange<Object>> TYPE =
             new LatticeType<>("grow-only-set", Elements.none(), GrowOnlySet::new, Elements.format());
 
     private final LiveElements<E> live = new LiveElements<>();
+
+    /** Creates an empty set. */
+    public GrowOnlySet() {
+        this(ReplicaContext.forOneObject());
+    }
 
     /**
      * Creates an empty set.
@@ -42,12 +55,15 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
         Objects.requireNonNull(replicaContext, "replicaContext");
     }
 
-    private GrowOnlySet() {}
-
     /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> LatticeType<GrowOnlySet<E>, Elements<E>, SetChange<E>> type() {
         return (LatticeType<GrowOnlySet<E>, Elements<E>, SetChange<E>>) (LatticeType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<GrowOnlySet<E>, ?, ?> crdtType() {
+        return GrowOnlySet.<E>type();
     }
 
     @Override

@@ -11,12 +11,15 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.TimedWrites;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.LastWriterWinsCrdt;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
@@ -33,6 +36,12 @@ import org.jspecify.annotations.Nullable;
  * like any other: it wins over older adds, including adds that its author has not seen, and loses against newer ones. So it also matters
  * for an element that is absent. Times are hybrid: a write is never older than the writes on the element that its author had seen.
  *
+ * <p><b>The merge.</b> Each write has a time and a dot, which is its unique name, and replaces the writes of its element that its author
+ * had seen. {@link DotFun#join} keeps the writes that neither side has replaced, and
+ * {@link LastWriterWins#newest} selects the one that is shown.
+ *
+ * <p>This type is also known as {@index LWW-Set}, {@index LWW-Element-Set} or {@index LWWSet}.
+ *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Adding, removing, lookups, and joining a delta of one element take
  * O(1); joining a whole state takes O(elements of both). A removed element stays as a tombstone until {@link #compact} is called with a
  * version that shows that every replica has seen the remove and the writes that it overruled. Do not compact a set while writes with older
@@ -41,7 +50,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, SetChange<E>> implements ReadableSet<E> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, SetChange<E>>
+        implements ReadableSet<E>, Mergeable<LastWriterWinsSet<E>> {
 
     /* An element holds the concurrent writes that are not superseded: TRUE for an add, null for a remove. The join keeps all of them,
      * because dropping the losers would not be associative. */
@@ -53,6 +64,16 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
                     DotMap.empty(),
                     LastWriterWinsSet::new,
                     WireFormat.dotMap(WireFormat.dotFun(new WriteFormat())));
+
+    /** Creates an empty set. It has an identity of its own. */
+    public LastWriterWinsSet() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty set. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public LastWriterWinsSet(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates an empty set.
@@ -72,6 +93,11 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
     public static <E> CausalType<LastWriterWinsSet<E>, DotMap<E, DotFun<Stamped<Boolean>>>, SetChange<E>> type() {
         return (CausalType<LastWriterWinsSet<E>, DotMap<E, DotFun<Stamped<Boolean>>>, SetChange<E>>)
                 (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<LastWriterWinsSet<E>, ?, ?> crdtType() {
+        return LastWriterWinsSet.<E>type();
     }
 
     private static boolean isIn(@Nullable DotFun<Stamped<Boolean>> writes) {

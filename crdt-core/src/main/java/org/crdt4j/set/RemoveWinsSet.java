@@ -14,10 +14,13 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
@@ -32,6 +35,11 @@ import org.jspecify.annotations.Nullable;
  * precedes an add. Removing an absent element is recorded too, and wins against concurrent adds. A removed element can be added again, any
  * number of times, by a replica that has seen the removes.
  *
+ * <p><b>The merge.</b> Each add and each remove has a dot, which is its unique name, and replaces the dots of its element that its author
+ * had seen. {@link RemoveWins#join} keeps the dots that neither side has replaced. An element is present if an add is left and no remove.
+ *
+ * <p>This type is also known as {@index RW-Set}.
+ *
  * <p>A clear does not remove all possible elements: it cancels the adds and the removes that its author had seen, and concurrent adds stay.
  * To win against concurrent adds too, {@linkplain #removeAll(Collection) remove} the elements.
  *
@@ -43,7 +51,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011; Almeida,
  * Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
-public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, SetChange<E>> implements ReadableSet<E> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, SetChange<E>>
+        implements ReadableSet<E>, Mergeable<RemoveWinsSet<E>> {
 
     /* An element holds its latest events, see RemoveWins; each add and each remove has a dot. size is the number of present elements, or -1
      * until size() is called.
@@ -57,6 +67,16 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
                     "remove-wins-set", DotMap.empty(), RemoveWinsSet::new, WireFormat.dotMap(RemoveWins.format()));
 
     private int size = -1;
+
+    /** Creates an empty set. It has an identity of its own. */
+    public RemoveWinsSet() {
+        this(ReplicaContext.forOneObject());
+    }
+
+    /** Creates an empty set. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public RemoveWinsSet(ReplicaId identity) {
+        this(ReplicaContext.forOneObject(identity));
+    }
 
     /**
      * Creates an empty set.
@@ -75,6 +95,11 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
     @SuppressWarnings("unchecked")
     public static <E> CausalType<RemoveWinsSet<E>, DotMap<E, RemoveWins>, SetChange<E>> type() {
         return (CausalType<RemoveWinsSet<E>, DotMap<E, RemoveWins>, SetChange<E>>) (CausalType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<RemoveWinsSet<E>, ?, ?> crdtType() {
+        return RemoveWinsSet.<E>type();
     }
 
     private static boolean isIn(@Nullable RemoveWins events) {
@@ -110,6 +135,18 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
     @Override
     public boolean isVacant() {
         return size() == 0;
+    }
+
+    /**
+     * Returns whether the store is empty, including what removals leave behind.
+     *
+     * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
+     */
+    @Deprecated
+    @Override
+    @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
+    public boolean isEmpty() {
+        return isStoreEmpty();
     }
 
     @Override

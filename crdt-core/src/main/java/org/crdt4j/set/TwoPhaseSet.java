@@ -9,9 +9,11 @@ import java.util.Set;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
@@ -24,6 +26,11 @@ import org.crdt4j.crdt.WireInput;
  * Removing an element that was never added excludes it permanently too. A clear removes the elements that its author has seen. So this set
  * suits elements that are created and deleted once, such as identities; otherwise use an {@code AddWinsSet}.
  *
+ * <p><b>The merge.</b> An element is first absent, then present, then removed. {@link #join(Phases)} gives each element the later of its
+ * two phases.
+ *
+ * <p>This type is also known as {@index 2P-Set}.
+ *
  * <p>Deltas may arrive in any order, late and repeatedly. Adding, removing, lookups, and joining a delta of one element take O(1); joining
  * a whole state takes O(its elements). A removed element stays as a tombstone permanently. The elements that a peer lacks cannot be
  * determined, so it gets the whole state. Elements need {@code equals} and {@code hashCode} and must not be changed while they are in the
@@ -34,7 +41,9 @@ import org.crdt4j.crdt.WireInput;
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011. There, only a
  * present element can be removed; here, a remove need not wait for its add.
  */
-public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, SetChange<E>> implements ReadableSet<E> {
+@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, SetChange<E>>
+        implements ReadableSet<E>, Mergeable<TwoPhaseSet<E>> {
 
     /* The phases of an element (absent, present, removed) form a chain, and the join is the later one. An element is in at most one of the
      * two sets: a removed element need not be recorded as added too. */
@@ -45,6 +54,11 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     private final LiveElements<E> present = new LiveElements<>();
     private final LiveElements<E> removed = new LiveElements<>();
 
+    /** Creates an empty set. */
+    public TwoPhaseSet() {
+        this(ReplicaContext.forOneObject());
+    }
+
     /**
      * Creates an empty set.
      *
@@ -54,12 +68,15 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         Objects.requireNonNull(replicaContext, "replicaContext");
     }
 
-    private TwoPhaseSet() {}
-
     /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> LatticeType<TwoPhaseSet<E>, Phases<E>, SetChange<E>> type() {
         return (LatticeType<TwoPhaseSet<E>, Phases<E>, SetChange<E>>) (LatticeType<?, ?, ?>) TYPE;
+    }
+
+    @Override
+    public CrdtType<TwoPhaseSet<E>, ?, ?> crdtType() {
+        return TwoPhaseSet.<E>type();
     }
 
     @Override

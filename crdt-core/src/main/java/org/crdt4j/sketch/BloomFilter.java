@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ValueChange;
 
 /**
@@ -26,7 +28,7 @@ import org.crdt4j.crdt.ValueChange;
  * Building a Better Bloom Filter", 2006; Swamidass, Baldi, "Mathematical Correction for Fingerprint Similarity Measures to Improve Chemical
  * Retrieval", 2007, for the number of elements.
  */
-public final class BloomFilter extends Sketch {
+public final class BloomFilter extends Sketch implements Mergeable<BloomFilter> {
 
     /* The state is a set of bits, and the join is their union. */
 
@@ -72,6 +74,11 @@ public final class BloomFilter extends Sketch {
     private static LatticeType<BloomFilter, Marks, ValueChange<Long>> type(BloomShape shape) {
         return new LatticeType<>(
                 shape.typeName(), Marks.none(shape), replicaContext -> new BloomFilter(shape), Marks.format(shape));
+    }
+
+    @Override
+    public CrdtType<BloomFilter, ?, ?> crdtType() {
+        return type(filter);
     }
 
     private static BloomShape shapeFor(long expectedInsertions, double falsePositiveRate) {

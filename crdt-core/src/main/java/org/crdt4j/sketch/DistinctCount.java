@@ -4,7 +4,9 @@ package org.crdt4j.sketch;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ValueChange;
 
 /**
@@ -25,7 +27,7 @@ import org.crdt4j.crdt.ValueChange;
  * <p>Flajolet, Fusy, Gandouet, Meunier, "HyperLogLog", 2007; Ertl, "UltraLogLog: A Practical and More Space-Efficient Alternative to
  * HyperLogLog for Approximate Distinct Counting", 2024.
  */
-public final class DistinctCount extends Sketch {
+public final class DistinctCount extends Sketch implements Mergeable<DistinctCount> {
 
     /* A register holds the greatest value of the elements assigned to it, and two bits for the two values below it. Both only grow, and the
      * join combines each register. An element always has the same value, so it does not count twice. */
@@ -38,6 +40,11 @@ public final class DistinctCount extends Sketch {
 
     private DistinctCount(LogLogShape shape) {
         super(shape);
+    }
+
+    /** Creates an empty sketch with the precision of {@link #type()}. */
+    public DistinctCount() {
+        this(DEFAULT_PRECISION);
     }
 
     /**
@@ -66,9 +73,17 @@ public final class DistinctCount extends Sketch {
      * @return the type descriptor
      */
     public static LatticeType<DistinctCount, Marks, ValueChange<Long>> type(int precision) {
-        LogLogShape shape = shapeFor(precision);
+        return type(shapeFor(precision));
+    }
+
+    private static LatticeType<DistinctCount, Marks, ValueChange<Long>> type(LogLogShape shape) {
         return new LatticeType<>(
                 shape.typeName(), Marks.none(shape), replicaContext -> new DistinctCount(shape), Marks.format(shape));
+    }
+
+    @Override
+    public CrdtType<DistinctCount, ?, ?> crdtType() {
+        return type((LogLogShape) shape());
     }
 
     private static LogLogShape shapeFor(int precision) {

@@ -118,9 +118,9 @@ class CounterMapTest {
         exchange();
         dublin.remove("tea");
         exchange();
-        assertFalse(dublin.isEmpty());
+        assertFalse(dublin.isStoreEmpty());
         dublin.compact(VersionVector.copyOf(Map.of(ReplicaId.of(1), 99L, ReplicaId.of(2), 99L)));
-        assertTrue(dublin.isEmpty());
+        assertTrue(dublin.isStoreEmpty());
     }
 
     @Test

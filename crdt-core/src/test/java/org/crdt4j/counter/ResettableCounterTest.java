@@ -195,12 +195,12 @@ class ResettableCounterTest {
         madrid.reset();
         exchange();
         madrid.compact(VersionVector.of(DUBLIN, 1));
-        assertFalse(madrid.isEmpty());
+        assertFalse(madrid.isStoreEmpty());
         assertTrue(madrid.isVacant());
         madrid.compact(VersionVector.of(DUBLIN, 1).with(MADRID, 1));
-        assertTrue(madrid.isEmpty());
+        assertTrue(madrid.isStoreEmpty());
         dublin.compact(VersionVector.empty());
-        assertTrue(dublin.isEmpty());
+        assertTrue(dublin.isStoreEmpty());
         dublin.increment(2);
         exchange();
         assertEquals(2, madrid.value());

@@ -281,10 +281,10 @@ class DocumentTest {
         exchange();
         dublin.at("a").remove();
         exchange();
-        assertFalse(dublin.isEmpty());
+        assertFalse(dublin.isStoreEmpty());
         VersionVector stable = VersionVector.copyOf(Map.of(ReplicaId.of(1), 99L, ReplicaId.of(2), 99L));
         dublin.compact(stable);
-        assertTrue(dublin.isEmpty());
+        assertTrue(dublin.isStoreEmpty());
     }
 
     @Test

@@ -167,7 +167,7 @@ class LastWriterWinsMapTest {
         dublin.clear();
         assertTrue(dublin.clear().isBottom());
         assertTrue(dublin.isVacant());
-        assertFalse(dublin.isEmpty());
+        assertFalse(dublin.isStoreEmpty());
     }
 
     @Test
@@ -244,7 +244,7 @@ class LastWriterWinsMapTest {
         dublin.compact(VersionVector.of(DUBLIN, 2));
         assertThrows(IllegalArgumentException.class, () -> dublin.put("k", "b", at(15)));
         assertThrows(IllegalArgumentException.class, () -> dublin.remove("k", at(20)));
-        assertTrue(dublin.isEmpty());
+        assertTrue(dublin.isStoreEmpty());
         dublin.put("k", "b", at(21));
         assertEquals(Optional.of("b"), dublin.get("k"));
     }
@@ -291,7 +291,7 @@ class LastWriterWinsMapTest {
         tokyo.join(dublin.state());
         dublin.compact(VersionVector.of(DUBLIN, 2));
         madrid.join(dublin.state());
-        assertTrue(madrid.isEmpty());
+        assertTrue(madrid.isStoreEmpty());
         tokyo.join(madrid.put("k", "b"));
         assertEquals(Optional.of("b"), tokyo.get("k"));
     }

@@ -133,7 +133,7 @@ class NestedMapTest {
     void clear_leavesNothingOfSets() {
         dublin.update("outer", inner -> inner.update("k", set -> set.add("milk")));
         dublin.clear();
-        assertTrue(dublin.isEmpty());
+        assertTrue(dublin.isStoreEmpty());
         exchange();
         assertEquals(Map.of(), madrid.value());
     }

@@ -155,7 +155,7 @@ class ObservedRemoveMapTest {
     void visibleDots_areNoneOfWhatARemovedCounterLeaves() {
         dublin.update("k", counter -> counter.increment(5));
         dublin.remove("k");
-        assertFalse(dublin.isEmpty());
+        assertFalse(dublin.isStoreEmpty());
         assertEquals(Set.of(), visibleDots(dublin));
     }
 
@@ -278,7 +278,7 @@ class ObservedRemoveMapTest {
         assertTrue(dublin.containsKey("k"));
         assertFalse(dublin.isVacant());
         dublin.remove("k");
-        assertFalse(dublin.isEmpty());
+        assertFalse(dublin.isStoreEmpty());
         assertEquals(Set.of("l"), dublin.keys());
         dublin.remove("l");
         assertTrue(dublin.isVacant());
@@ -344,13 +344,13 @@ class ObservedRemoveMapTest {
         exchange();
         madrid.remove("k");
         exchange();
-        assertFalse(madrid.isEmpty());
+        assertFalse(madrid.isStoreEmpty());
         madrid.compact(VersionVector.empty());
-        assertFalse(madrid.isEmpty());
+        assertFalse(madrid.isStoreEmpty());
         madrid.compact(madrid.state().context().vector());
-        assertTrue(madrid.isEmpty());
+        assertTrue(madrid.isStoreEmpty());
         exchange();
-        assertTrue(dublin.isEmpty());
+        assertTrue(dublin.isStoreEmpty());
     }
 
     @Test

@@ -103,7 +103,7 @@ class LastWriterWinsSetTest {
         dublin.remove("milk", at(20));
         exchange();
         dublin.compact(dublin.state().context().vector());
-        assertTrue(dublin.isEmpty());
+        assertTrue(dublin.isStoreEmpty());
         assertThrows(IllegalArgumentException.class, () -> dublin.add("milk", at(15)));
         madrid.join(dublin.add("milk"));
         assertTrue(madrid.contains("milk"));

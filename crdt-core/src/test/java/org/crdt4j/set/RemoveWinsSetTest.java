@@ -170,7 +170,7 @@ class RemoveWinsSetTest {
         assertFalse(dublin.isVacant());
         dublin.remove("milk");
         assertTrue(dublin.isVacant());
-        assertFalse(dublin.isEmpty());
+        assertFalse(dublin.isStoreEmpty());
     }
 
     @Test

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.crdt;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.platform.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link Mergeable} with the states and joins of {@link Crdt}. */
+@InternalApi
+public final class Copies {
+
+    private static final int MANY_IDENTITIES = 1_000;
+
+    /* The warning is given once for each class, since the usual cause creates a new object for each request. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
+    private Copies() {}
+
+    static <T extends Crdt<?, ?>> T merge(Mergeable<T> target, T other) {
+        String expected = target.crdtType().name();
+        String found = other instanceof Mergeable<?> typed
+                ? typed.crdtType().name()
+                : other.getClass().getName();
+        if (!expected.equals(found)) {
+            throw new IncompatibleTypeException(
+                    "an object of type " + found + " cannot be merged into one of type " + expected);
+        }
+        join((Crdt<?, ?>) self(target), other.state());
+        return self(target);
+    }
+
+    static <T extends Crdt<?, ?>> T fork(Mergeable<T> original, @Nullable ReplicaId identity) {
+        T copy = original.crdtType().create(StandaloneContext.forCopyOf(original, identity));
+        join((Crdt<?, ?>) copy, self(original).state());
+        return copy;
+    }
+
+    /** Returns an object as the class that it is. */
+    @SuppressWarnings("unchecked") // T is the class that implements Mergeable<T>
+    public static <T extends Crdt<?, ?>> T self(Mergeable<T> object) {
+        return (T) object;
+    }
+
+    /** Joins a delta that is known to have the type of the object, and returns whether the state grew. */
+    @SuppressWarnings("unchecked")
+    public static <D extends Delta<D>> boolean join(Crdt<D, ?> object, Delta<?> delta) {
+        boolean grew = object.join((D) delta);
+        if (object instanceof Mergeable<?> copy) {
+            warnOfManyIdentities(copy);
+        }
+        return grew;
+    }
+
+    private static void warnOfManyIdentities(Mergeable<?> object) {
+        int count = object.identityCount();
+        if (count >= MANY_IDENTITIES && WARNED.add(object.getClass().getName())) {
+            Logger.named(Mergeable.class.getName())
+                    .log(
+                            Logger.Level.WARNING,
+                            "An object of type " + object.crdtType().name() + " has collected " + count + " identities."
+                                    + " Each loaded, forked or deserialized copy that makes a change adds one."
+                                    + " If you hold the only writable copy, name its identity with"
+                                    + " codec.load(type, bytes, identity) or fork(identity). This is logged once for each class.");
+        }
+    }
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.crdt;
+
+import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.IncompatibleTypeException;
+
+/**
+ * An object that an application creates, copies, merges and stores by itself, without a replica. Every built-in state-based type is one.
+ *
+ * <pre>{@code
+ * var dublin = new AddWinsSet<String>();
+ * var madrid = dublin.fork();
+ * dublin.add("milk");
+ * madrid.merge(dublin);
+ * byte[] column = codec.save(madrid);
+ * AddWinsSet<String> loaded = codec.load(AddWinsSet.type(), column);
+ * }</pre>
+ *
+ * <p>An object records its changes under an <b>identity</b>. A new, forked, loaded or deserialized object has a random one of its own,
+ * which is always safe. The identity enters the state with the object's first change, and stays there. An application that loads and
+ * changes an object for each request should therefore {@linkplain #fork(ReplicaId) name the identity}.
+ *
+ * <p>A {@link Crdt} of your own gets these methods by implementing {@link #crdtType}. Objects are not thread-safe.
+ *
+ * @param <T> the class that implements this interface
+ */
+public interface Mergeable<T extends Crdt<?, ?>> {
+
+    /** Returns the type descriptor of this object. */
+    CrdtType<T, ?, ?> crdtType();
+
+    /**
+     * Adds all changes of another copy to this one. Merges may be repeated, and their order does not matter.
+     *
+     * @param other the other copy, which keeps its value
+     * @return this object, so that the method fits {@code Map.merge} and {@code Stream.collect}
+     * @throws IncompatibleTypeException if the other object has another type, such as a sketch of another size; nothing changes then
+     */
+    default T merge(T other) {
+        return Copies.merge(this, Objects.requireNonNull(other, "other"));
+    }
+
+    /** Returns an independent copy with an identity of its own and no observer. It takes time in proportion to the state. */
+    default T fork() {
+        return Copies.fork(this, null);
+    }
+
+    /**
+     * Returns an independent copy that makes its changes under a given identity, so that the state does not grow with each copy.
+     *
+     * <p>The copy must contain every change that was ever made to this object under that identity, and no other copy may write under it
+     * from now on. Otherwise a merge <b>loses changes</b>. Both conditions hold under the lock of a row, or for the owner of a key.
+     * Different objects may use the same identity.
+     */
+    default T fork(ReplicaId identity) {
+        return Copies.fork(this, Objects.requireNonNull(identity, "identity"));
+    }
+
+    /**
+     * Returns what a peer passes to {@link Crdt#deltaSince} or {@code Codec.saveSince} to leave out what this copy has. Equal versions do
+     * not imply equal values: a removal need not change the version, and it is always empty for a type that is no {@link CausalCrdt}.
+     */
+    default VersionVector version() {
+        return this instanceof CausalCrdt<?, ?> causal
+                ? causal.replicaContext().context().vector()
+                : VersionVector.empty();
+    }
+
+    /** Returns the number of identities in the state. */
+    @InternalApi
+    default int identityCount() {
+        return this instanceof CausalCrdt<?, ?> causal
+                ? causal.replicaContext().context().originCount()
+                : 0;
+    }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.crdt;
+
+import java.time.Clock;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.jspecify.annotations.Nullable;
+
+/** The context of an object outside of a replica. Each object has its own, since the context records what that object has seen. */
+final class StandaloneContext implements ReplicaContext {
+
+    /* One clock serves the process, so of two writes in one millisecond the later one wins, also in different copies. */
+    private static final HybridClock SYSTEM_CLOCK = new HybridClock(Clock.systemUTC());
+
+    private final MutableCausalContext seen;
+    private final HybridClock clock;
+    private final LongSupplier ticker;
+
+    /* A random identity is drawn on first use, since many copies are only read or merged. */
+    private @Nullable ReplicaId replica;
+
+    /* The last event number of all objects of one SharedContext, or null if this object numbers its events alone. */
+    private final @Nullable AtomicLong lastShared;
+
+    /** Creates a context with the system clock, and with a random identity if none is given. */
+    StandaloneContext(@Nullable ReplicaId replica) {
+        this(replica, SYSTEM_CLOCK, System::nanoTime, null);
+    }
+
+    StandaloneContext(
+            @Nullable ReplicaId replica, HybridClock clock, LongSupplier ticker, @Nullable AtomicLong lastShared) {
+        this.seen = new MutableCausalContext();
+        this.replica = replica;
+        this.clock = clock;
+        this.ticker = ticker;
+        this.lastShared = lastShared;
+    }
+
+    /** Returns the context for a copy of an object. It has the clocks of the original, unless that belongs to a map or a replica. */
+    static StandaloneContext forCopyOf(Object original, @Nullable ReplicaId replica) {
+        return original instanceof CausalCrdt<?, ?> causal && causal.replicaContext() instanceof StandaloneContext its
+                ? new StandaloneContext(replica, its.clock, its.ticker, null)
+                : new StandaloneContext(replica);
+    }
+
+    /** Returns a context that has seen nothing, and shares the identity, the clocks and the event numbers with this one. */
+    StandaloneContext sibling() {
+        return new StandaloneContext(replica, clock, ticker, lastShared);
+    }
+
+    @Override
+    public ReplicaId replica() {
+        if (replica == null) {
+            replica = ReplicaId.random();
+        }
+        return replica;
+    }
+
+    @Override
+    public MutableCausalContext context() {
+        return seen;
+    }
+
+    @Override
+    public long nextEvent() {
+        return lastShared == null ? seen.next(replica()) : nextEvents(1);
+    }
+
+    @Override
+    public long nextEvents(int count) {
+        if (lastShared == null) {
+            return ReplicaContext.super.nextEvents(count);
+        }
+        long own = seen.max(replica());
+        while (true) {
+            long shared = lastShared.get();
+            long before = Math.max(own, shared);
+            long last = Math.addExact(before, Math.max(1, count));
+            if (lastShared.compareAndSet(shared, last)) {
+                seen.addInterval(replica(), before + 1, last);
+                return before + 1;
+            }
+        }
+    }
+
+    @Override
+    public HybridTimestamp nextTimestamp(HybridTimestamp superseded) {
+        return clock.nextAfter(superseded);
+    }
+
+    @Override
+    public long nextTime(long superseded) {
+        return clock.nextAfter(superseded);
+    }
+
+    @Override
+    public long monotonicNanos() {
+        return ticker.getAsLong();
+    }
+}
