@@ -3,6 +3,8 @@ package org.crdt4j.replica;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.store.Token;
 
 /**
@@ -37,6 +39,24 @@ public final class ReadToken {
     @JsonValue
     public String toText() {
         return events.toText();
+    }
+
+    /** {@return the token that consists of these two parts} */
+    @InternalApi
+    public static ReadToken of(VersionVector upTo, VersionVector gaps) {
+        return new ReadToken(new Token(upTo, gaps));
+    }
+
+    /** {@return the latest event of each origin} */
+    @InternalApi
+    public VersionVector upTo() {
+        return events.upTo();
+    }
+
+    /** {@return a fingerprint for each origin of which earlier events are missing} */
+    @InternalApi
+    public VersionVector gaps() {
+        return events.gaps();
     }
 
     @Override

@@ -956,6 +956,33 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return objects.onClose(listener);
     }
 
+    /** {@return whether the calling thread can change the replica} */
+    @InternalApi
+    public boolean isOpen() {
+        return replicaLock.isOpen();
+    }
+
+    /** {@return the read token, or nothing while peers may know other events under its numbers, as after a restored backup} */
+    @InternalApi
+    public Optional<ReadToken> unambiguousToken() {
+        synchronized (lock) {
+            return unconfirmed.existBefore(Long.MAX_VALUE) ? Optional.empty() : Optional.of(readToken());
+        }
+    }
+
+    /** {@return whether this replica is open and has the events of a peer's token, also in its storage if it has one} */
+    @InternalApi
+    public boolean hasStored(ReadToken token) {
+        synchronized (lock) {
+            if (!replicaLock.isOpen()
+                    || !state.beyond().reflects(token.events)
+                    || unconfirmed.existBefore(token.upTo().get(state.id()) + 1)) {
+                return false;
+            }
+        }
+        return journal.isForced();
+    }
+
     /** {@return the inner parts, for the code that hosts replicas} */
     @InternalApi
     @SuppressWarnings("exports") // only the package host calls it

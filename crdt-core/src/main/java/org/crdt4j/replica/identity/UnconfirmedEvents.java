@@ -232,7 +232,7 @@ public final class UnconfirmedEvents {
     }
 
     /** Whether there is an unconfirmed event below a number. */
-    boolean existBefore(long event) {
+    public boolean existBefore(long event) {
         return isOpen()
                 && changed.firstKey() < event
                 && changed.firstKey() <= state.identity().lastEvent();

@@ -198,6 +198,13 @@ public final class Seeds<A> {
         return due;
     }
 
+    /** Returns how many addresses are being dialed, or are due. */
+    public long underWay(long now) {
+        return seeds.values().stream()
+                .filter(seed -> seed.phase == Phase.DIALING || (seed.phase == Phase.WAITING && seed.dueAt <= now))
+                .count();
+    }
+
     private long dialingGossiped() {
         return seeds.values().stream()
                 .filter(seed -> seed.gossiped && seed.phase == Phase.DIALING)

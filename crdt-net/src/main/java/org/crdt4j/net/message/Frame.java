@@ -19,6 +19,7 @@ import org.crdt4j.net.message.LinkMessage.Pong;
 import org.crdt4j.net.message.LinkMessage.Prune;
 import org.crdt4j.net.message.LinkMessage.Pushes;
 import org.crdt4j.net.message.LinkMessage.Reach;
+import org.crdt4j.net.message.LinkMessage.Receipt;
 import org.crdt4j.net.message.LinkMessage.Reject;
 import org.crdt4j.net.message.LinkMessage.Rumours;
 
@@ -73,6 +74,7 @@ public final class Frame {
     static final int PUSHES = 24;
     static final int CAPABILITIES = 25;
     static final int STATUS = 40;
+    static final int RECEIPT = 41;
 
     /** The size of an identity: its number and its incarnation. */
     static final int REPLICA = Long.BYTES + Integer.BYTES;
@@ -105,6 +107,8 @@ public final class Frame {
             return whole(CAPABILITIES, capabilities(capabilities));
         } else if (message instanceof LinkMessage.Status status) {
             return whole(STATUS, StatusFormat.write(status));
+        } else if (message instanceof Receipt receipt) {
+            return whole(RECEIPT, ReceiptFormat.write(receipt));
         } else if (message instanceof Ping ping) {
             return whole(PING, number(ping.token()));
         } else if (message instanceof Pong pong) {

@@ -185,6 +185,7 @@ public final class FrameDecoder {
             case Frame.HELLO_ACK -> new HelloAck(unsigned(in), identity(in), number(in));
             case Frame.CAPABILITIES -> capabilities(in);
             case Frame.STATUS -> StatusFormat.read(in);
+            case Frame.RECEIPT -> ReceiptFormat.read(in);
             case Frame.PING -> new Ping(number(in));
             case Frame.PONG -> new Pong(number(in));
             case Frame.ACK -> new Ack(unsigned(in));

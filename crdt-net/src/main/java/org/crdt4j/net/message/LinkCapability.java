@@ -15,7 +15,10 @@ public enum LinkCapability {
     PACKED_TAGS(3),
 
     /** Reads {@link LinkMessage.Status}. The parameter is {@link StatusFormat.Announced}. */
-    STATUS(7);
+    STATUS(7),
+
+    /** Reads and answers {@link LinkMessage.Receipt}. It has no parameter. */
+    RECEIPTS(8);
 
     /* never reused */
     final int code;

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.reason.RejectReason;
+import org.crdt4j.replica.ReadToken;
+import org.jspecify.annotations.Nullable;
 
 /** A message between the two ends of a connection. Messages between replicas are carried in {@link Data}, which is not parsed here. */
 public sealed interface LinkMessage {
@@ -138,6 +140,35 @@ public sealed interface LinkMessage {
          * @param millis for how long it has been absent
          */
         public record Absence(ReplicaId member, long millis) {}
+    }
+
+    /**
+     * Says what the sender has, and answers the questions of the receiver, for a peer with {@link LinkCapability#RECEIPTS}. A receipt whose
+     * question has a new number asks whether the receiver has the events of its token. All numbers start at 1, and only grow.
+     *
+     * @param question the latest question of the sender
+     * @param heard the latest question of the receiver that had arrived when the token was taken
+     * @param held the latest question of the receiver whose events the sender has, and has stored if it has a storage
+     * @param kept the latest question of the receiver whose events have reached a node that was not leaving
+     * @param distance 0 if the sender is not leaving, else the number of links to such a node, or {@link #NO_ROUTE}
+     * @param refuses whether the sender has refused data of the receiver since {@code held} last grew
+     * @param token the events of the sender; null if it needs a digest first, to rule out that its storage is a restored backup
+     */
+    record Receipt(
+            long question,
+            long heard,
+            long held,
+            long kept,
+            int distance,
+            boolean refuses,
+            @Nullable ReadToken token) implements LinkMessage {
+        /** The distance of a node that knows no path to a node that stays. */
+        public static final int NO_ROUTE = 16;
+
+        /** Returns a copy with another token. */
+        public Receipt with(@Nullable ReadToken newToken) {
+            return new Receipt(question, heard, held, kept, distance, refuses, newToken);
+        }
     }
 
     /** Pushes that a {@link PushPacker} has packed, for a peer with {@link LinkCapability#PACKED_PUSHES}. The array is shared, not copied. */

@@ -3,6 +3,7 @@ package org.crdt4j.net.node;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.transport.PeerAddress;
 
@@ -23,6 +24,8 @@ sealed interface Action {
 
     /** Log that the node has founded a cluster, although these seeds could not be looked up. */
     record WarnOfFounding(List<PeerAddress> unresolved) implements Action {}
+    /** Tell a call that has waited for peers how many it has reached. */
+    record EndWait(IntConsumer outcome, int reached) implements Action {}
 
     /** Notify the listeners. */
     record Tell(Consumer<NodeListener> event) implements Action {}

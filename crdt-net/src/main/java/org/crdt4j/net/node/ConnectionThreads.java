@@ -126,6 +126,7 @@ final class ConnectionThreads {
             } finally {
                 passOnFrames();
             }
+            driver.checkReceipts();
         } catch (RefusedException e) {
             assembler.release();
             driver.log().refused(link, e.reason(), e.getMessage());
@@ -188,6 +189,8 @@ final class ConnectionThreads {
 
     private void learn(Map<LinkCapability, byte[]> capabilities) throws RefusedException {
         link.capabilities = Set.copyOf(capabilities.keySet());
+        boolean readsReceipts = capabilities.containsKey(LinkCapability.RECEIPTS);
+        driver.step((engine, now) -> engine.receipts().announced(link, readsReceipts));
         byte[] status = capabilities.get(LinkCapability.STATUS);
         if (status != null) {
             StatusFormat.Announced announced = StatusFormat.Announced.of(status);

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Budget;
 import org.crdt4j.net.message.Frame;
@@ -120,6 +121,44 @@ final class Driver {
         lastAnnouncement = announcement().orElse(null);
     }
 
+    /** Whether the replica has a new identity of which peers must not learn, see {@link #keepAnnouncement}. */
+    boolean hasHandedOverIdentity() {
+        return lastAnnouncement != null;
+    }
+
+    /** Whether the node has begun its farewell. */
+    boolean hasLeft() {
+        return leaving;
+    }
+
+    /** Waits until a node that stays has what the replica has now, or until the {@link Departure} ends without that. */
+    void handOverChanges() {
+        Participant self = participant();
+        if (self.canHandOver()) {
+            VersionVector events = self.events();
+            boolean isStored = !self.isEphemeral();
+            step((engine, now) -> engine.departure().begin(events, isStored, now));
+            awaitUninterruptibly(
+                    config().timers().close(),
+                    () -> leaving || engine.departure().outcome() != null);
+        }
+    }
+
+    /** Logs how many changes were not handed over, and returns their number. */
+    long reportRemaining() {
+        VersionVector events = participant().events();
+        long remaining = stepFor((engine, now) -> engine.departure().remaining(events));
+        if (remaining > 0) {
+            boolean isLast = stepFor((engine, now) -> engine.departure().outcome() == Departure.Outcome.LAST);
+            log.stopsWith(remaining, isLast, !participant().isEphemeral());
+        }
+        return remaining;
+    }
+
+    private Duration farewell() {
+        return Duration.ofNanos(stepFor((engine, now) -> engine.departure().farewellUntil(now) - now));
+    }
+
     /**
      * Waits until the engine has received all earlier changes. Another thread may be delivering them, so an interruption must not drop
      * them.
@@ -127,7 +166,7 @@ final class Driver {
     void awaitPushes() {
         boolean interrupted = Thread.interrupted();
         try {
-            participant().awaitPushes(setup.config().timers().close());
+            participant().awaitPushes(farewell());
         } catch (InterruptedException again) {
             interrupted = true;
         }
@@ -142,7 +181,7 @@ final class Driver {
         closing.countDown();
         step(forGood ? Engine::leaveForGood : Engine::leave);
         closeEndpoint();
-        awaitConnections(setup.config().timers().close());
+        awaitUninterruptibly(farewell(), () -> engine.connections() == 0);
         List.copyOf(connections.values()).forEach(ConnectionThreads::close);
         step((engine, now) -> {
             stopped = true;
@@ -156,11 +195,10 @@ final class Driver {
     }
 
     /* An interruption must not drop queued messages: no other replica may have these changes yet. */
-    private void awaitConnections(Duration patience) {
+    private void awaitUninterruptibly(Duration patience, State state) {
         long deadline = now() + patience.toNanos();
         boolean interrupted = false;
-        while (!awaitUntil(Duration.ofNanos(deadline - now()), () -> engine.connections() == 0)
-                && Thread.interrupted()) {
+        while (!awaitUntil(Duration.ofNanos(deadline - now()), state) && Thread.interrupted()) {
             interrupted = true;
         }
         if (interrupted) {
@@ -436,6 +474,8 @@ final class Driver {
             spawn(() -> retire(retire.members())); // the timer must not wait for the replica
         } else if (action instanceof Action.WarnOfFounding warning) {
             log.founded(warning.unresolved());
+        } else if (action instanceof Action.EndWait end) {
+            end.outcome().accept(end.reached());
         } else if (action instanceof Action.Tell) {
             notices.run();
         }
@@ -456,6 +496,17 @@ final class Driver {
         if (!readiness().hasData()
                 && stepFor((engine, now) -> readiness().targets()).stream().anyMatch(participant()::covers)) {
             step((engine, now) -> readiness().complete());
+        }
+    }
+
+    /** Finds the tokens of peers whose events have arrived. */
+    void checkReceipts() {
+        if (engine.receipts().hasChecks()) {
+            for (Receipts.Check check :
+                    stepFor((engine, now) -> engine.receipts().checks())) {
+                LinkReceipts.Offer newest = check.newestAt(participant());
+                step((engine, now) -> engine.checked(check.link(), newest, now));
+            }
         }
     }
 

@@ -74,6 +74,14 @@ final class Engine {
         return peers;
     }
 
+    Receipts receipts() {
+        return peers.receipts();
+    }
+
+    Departure departure() {
+        return peers.departure();
+    }
+
     /** Returns the members of the cluster. */
     Members members() {
         return peers.members();
@@ -280,6 +288,10 @@ final class Engine {
             rejected(link, reject.reason(), now);
         } else if (message instanceof LinkMessage.Bye) {
             hangUp(link, now);
+            departure().hasStopped(link.peerId());
+        } else if (message instanceof LinkMessage.Receipt receipt) {
+            receipts().received(link, receipt);
+            departure().review(now);
         } else if (!taken) {
             throw new RefusedException(RejectReason.UNEXPECTED, message + " after the handshake");
         }
@@ -297,6 +309,7 @@ final class Engine {
     private void rejected(Link link, RejectReason reason, long now) {
         counters.rejectedByPeer(reason);
         link.spare = reason == RejectReason.SPARE;
+        noteCut(link, reason);
         outputs.tell(listener -> listener.rejectedBy(reason, link.remote.toString()));
         if (reason == RejectReason.SELF && link.seed != null) {
             peers.claimsToBeSelf(link.seed, now);
@@ -304,7 +317,21 @@ final class Engine {
         hangUp(link, now);
     }
 
+    private void noteCut(Link link, RejectReason reason) {
+        if (reason == RejectReason.CUT && link.peer != null) {
+            departure().isCut(link.peerId());
+        }
+    }
+
     // --- results of the replica
+
+    /** Notes the result of one of the {@linkplain Receipts#checks checks}. */
+    void checked(Link link, LinkReceipts.@Nullable Offer offer, long now) {
+        receipts().checked(link, offer);
+        if (offer != null) {
+            departure().review(now);
+        }
+    }
 
     /** Notes that the replica has processed data. */
     void reacted(Link link, Data data, Reaction reaction, long now) {
@@ -316,6 +343,9 @@ final class Engine {
         }
         taken(link, data, now);
         peers.took(peer, data, reaction, now);
+        if (isOpen) {
+            receipts().took(link, data, reaction);
+        }
         if (isOpen && reaction.replies().hasNext() && peers.mayReply(peer, data, reaction, now)) {
             if (!link.outbox.answer(reaction.replies())) {
                 counters.answerLeftOut();
@@ -326,6 +356,7 @@ final class Engine {
 
     /** Notes that the replica refused data; the link stays open. */
     void dataRefused(Link link, Data data, RejectReason reason, long now) {
+        link.receipts.theirs.isRefused = true;
         count(reason, link.remote);
         taken(link, data, now);
     }
@@ -367,6 +398,7 @@ final class Engine {
                 peers.quarantine().add(link.peer.replica(), now);
             }
             count(reason, link.remote);
+            noteCut(link, reason);
             sendRejectAndEnd(link, reason, now);
         }
     }
@@ -494,15 +526,16 @@ final class Engine {
         leave(now);
     }
 
-    /** Leaves: sends what is queued and a farewell, but no answers, which could take indefinitely. */
+    /** Sends what is queued and a farewell, but no more answers. The {@link Departure} comes before this. */
     void leave(long now) {
         closing = true;
+        receipts().close();
         for (Link link : List.copyOf(links)) {
             if (link.phase == Link.Phase.OPEN) {
                 detach(link, now);
                 link.phase = Link.Phase.LEAVING;
                 link.outbox.dropAnswers();
-                link.endBy = now + config.timers().close().toNanos();
+                link.endBy = departure().farewellUntil(now);
                 outputs.wake(link);
             } else if (link.phase == Link.Phase.GREETING) {
                 hangUp(link, now);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,6 +21,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.transport.KeyRing;
 import org.crdt4j.net.transport.PeerAddress;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each local change is pushed to all peers at once, and forwarded by the peers to which it is new. Pushes may get lost, so peers
  * regularly compare what they have and fetch what they lack. A node needs the address of one other node, its seed; from there the members
  * learn of each other, and detect failures together, see {@link #members()}. A node that was offline, disconnected or slow catches up when
- * it reconnects. An update never waits for the network.
+ * it reconnects. An update never waits for the network; {@link #confirm} and {@link #catchUp} do that on request.
  *
  * <p>Without {@link Builder#tls} or {@link Builder#secret} data is plain text, so a node is limited to the loopback interface unless {@link
  * Builder#insecure()} is called.
@@ -58,6 +60,8 @@ public final class GossipNode implements AutoCloseable {
     private final Subscription subscriptions;
     private final NodeRecorder recorder;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final PeerFutures futures;
+    private final CompletableFuture<Long> remaining = new CompletableFuture<>();
 
     private GossipNode(
             Participant participant,
@@ -71,6 +75,7 @@ public final class GossipNode implements AutoCloseable {
         this.address = address;
         this.subscriptions = subscriptions;
         links = new Links(driver);
+        futures = new PeerFutures(driver);
     }
 
     /**
@@ -101,9 +106,10 @@ public final class GossipNode implements AutoCloseable {
 
     /** {@return the peers that are linked now, ordered by identity} */
     public List<PeerStatus> peers() {
+        VersionVector here = participant.events();
         return driver.stepFor((engine, now) -> {
             List<PeerStatus> peers = new ArrayList<>();
-            engine.roster().links().forEach(link -> peers.add(PeerStatus.of(link, now)));
+            engine.roster().links().forEach(link -> peers.add(PeerStatus.of(link, here, now)));
             return List.copyOf(peers);
         });
     }
@@ -147,7 +153,7 @@ public final class GossipNode implements AutoCloseable {
     public boolean awaitCatchUp(Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
         boolean heard = driver.awaitUntil(
-                timeout, () -> driver.engine().roster().links().stream().anyMatch(link -> link.unseen.isPresent()));
+                timeout, () -> driver.engine().roster().links().stream().anyMatch(link -> link.hasShownVersion));
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
@@ -196,6 +202,57 @@ public final class GossipNode implements AutoCloseable {
         return hasData;
     }
 
+    /**
+     * Makes changes, and reports when a number of other nodes have them.
+     *
+     * <pre>{@code
+     * node.confirm(1, Duration.ofSeconds(2), () -> orders.add("4711")).join();
+     * }</pre>
+     *
+     * @param peers how many other nodes must have the changes
+     * @param timeout the longest time to wait
+     * @param changes changes objects of the replica, on the thread that calls this; it is not a transaction
+     * @return a future like that of {@link #confirm(int, Duration)}
+     * @throws IllegalArgumentException if {@code peers} is negative or the timeout is not positive; the changes are then not made
+     */
+    public CompletableFuture<Void> confirm(int peers, Duration timeout, Runnable changes) {
+        PeerFutures.check(peers, timeout);
+        Objects.requireNonNull(changes, "changes").run();
+        return confirm(peers, timeout);
+    }
+
+    /**
+     * Reports when a number of other nodes have all changes that the replica has now, and have stored them if they have a storage. Only
+     * linked peers count, and none that is stopping; in a large cluster the node opens more links if it needs them. Do not wait for the
+     * future inside an update or a query of the replica.
+     *
+     * <p>A peer of 0.5.0 or earlier counts when its digest shows the changes. A digest does not show changes that follow one which was lost
+     * with its writer, so such a peer cannot confirm while the replica has any of those.
+     *
+     * @param peers how many other nodes must have the changes; with 0 the future is complete
+     * @param timeout the longest time to wait
+     * @return a future that fails with a {@link TooFewPeersException} after the timeout, or when the node stops. The changes then stay, and
+     *     still spread. It completes in a small pool that serves only these futures
+     * @throws IllegalArgumentException if {@code peers} is negative or the timeout is not positive
+     */
+    public CompletableFuture<Void> confirm(int peers, Duration timeout) {
+        return futures.await(false, peers, timeout);
+    }
+
+    /**
+     * Reports when the replica has all that a number of other nodes had at this call. In a cluster of n nodes, a read after {@code
+     * catchUp(r, ...)} sees every change for which {@code confirm(w, ...)} had completed before, if {@code w + r >= n - 1} and no node has
+     * lost its data in between.
+     *
+     * @param peers how many other nodes to catch up with; with 0 the future is complete
+     * @param timeout the longest time to wait
+     * @return a future that fails with a {@link TooFewPeersException} after the timeout, or when the node stops
+     * @throws IllegalArgumentException if {@code peers} is negative or the timeout is not positive
+     */
+    public CompletableFuture<Void> catchUp(int peers, Duration timeout) {
+        return futures.await(true, peers, timeout);
+    }
+
     /** {@return the counters of the node} */
     public NodeStats stats() {
         return driver.stepFor((engine, now) -> engine.stats());
@@ -207,26 +264,32 @@ public final class GossipNode implements AutoCloseable {
     }
 
     /**
-     * Leaves the cluster permanently: notifies all peers, so that they neither wait for this node nor suspect or dial it; then acts like
-     * {@link #close()}. The replica may return later with another node. If it has no storage, a peer gets its identity for the next process
+     * Leaves the cluster permanently: acts like {@link #close()}, and notifies all peers, so that they neither wait for this node nor
+     * suspect or dial it. The replica may return later with another node. If it has no storage, a peer gets its identity for the next process
      * that starts, and the replica continues under a new one; see {@link org.crdt4j.replica.Succession}.
      */
     public void leave() {
-        handOver();
         close(true);
     }
 
-    /** The first step of {@link #leave}. The node can still get new peers after it. */
+    /** The step of {@link #leave} that hands the identity over. The node can still get new peers after it. */
     void handOver() {
-        if (!closed.get() && participant instanceof Participant.Real real) {
-            Successions.handOver(real.replica(), peers(), driver);
+        if (participant instanceof Participant.Real real && real.canHandOver()) {
+            Successions.handOver(real.replica(), driver);
         }
     }
 
     /**
-     * Disconnects, perhaps only for a moment: takes no more pushes of the replica, sends queued messages and a farewell within {@link
-     * NodeTimers#close()}, closes all connections and waits for the node's threads. Closing again does nothing. Unless the node returns
-     * within seconds, the other members consider it dead, and dial it occasionally while they remember it; see {@link #leave()}.
+     * Hands the changes of the replica over, and disconnects. The node keeps working until a node that is not stopping has all that the
+     * replica had at this call. It then sends a farewell, closes all connections and waits for its threads. Stop writing before this call,
+     * and close the replica after it.
+     *
+     * <p>The node waits as long as a link leads to a node that stays, at most for {@link NodeTimers#close()}, and also if the thread is
+     * interrupted. Without such a link it looks for one for 5 s, unless it knows that all other members are stopping or gone. If changes
+     * remain, the log and {@link #unconfirmedAtClose()} say how many. A second call only waits until that is known.
+     *
+     * <p>Unless the node returns within seconds, the other members consider it dead, and dial it occasionally while they remember it; see
+     * {@link #leave()}.
      */
     @Override
     public void close() {
@@ -238,12 +301,39 @@ public final class GossipNode implements AutoCloseable {
         return closed.get();
     }
 
+    /**
+     * Returns how many changes the node could not hand over when it stopped: neither a node that stays nor a peer with a storage was known
+     * to have them. They are still in the replica, which can {@linkplain Replica#exportTo export} them. An update counts once for each
+     * element that it adds, and the replica makes a few changes of its own.
+     *
+     * @return the number; 0 if everything was handed over
+     * @throws IllegalStateException if neither {@link #close()} nor {@link #leave()} was called
+     */
+    public long unconfirmedAtClose() {
+        if (!closed.get()) {
+            throw new IllegalStateException("the node still runs: call close() or leave() first");
+        }
+        return remaining.join();
+    }
+
     private void close(boolean forGood) {
-        if (closed.compareAndSet(false, true)) {
+        if (!closed.compareAndSet(false, true)) {
+            remaining.join(); // the caller may close the replica next
+            return;
+        }
+        try {
+            driver.handOverChanges();
+            if (forGood) {
+                handOver();
+            }
+            driver.handOverChanges(); // the identity, and what was written during the first wait
+        } finally {
+            remaining.complete(driver.reportRemaining());
             recorder.stop();
             driver.awaitPushes();
             subscriptions.close();
             driver.close(forGood);
+            futures.close();
         }
     }
 

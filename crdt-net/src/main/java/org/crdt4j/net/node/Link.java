@@ -3,8 +3,9 @@ package org.crdt4j.net.node;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.OptionalLong;
+import java.util.Objects;
 import java.util.Set;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.dissemination.Outbox;
 import org.crdt4j.net.membership.Liveness;
@@ -37,6 +38,9 @@ final class Link {
     /** The most membership and control messages that wait; further ones are dropped, and the next comparison makes up for them. */
     private static final int CONTROLS = 256;
 
+    /** So many items of the outbox go between two receipts, so that frequent questions do not hold up the data that they are about. */
+    private static final int BETWEEN_RECEIPTS = 64;
+
     final boolean dialed;
     final PeerAddress remote;
     final @Nullable PeerAddress seed;
@@ -44,6 +48,7 @@ final class Link {
     final Liveness liveness;
     final Outbox outbox;
     final Deque<LinkMessage> control = new ArrayDeque<>();
+    final LinkReceipts receipts = new LinkReceipts();
 
     /** Changed by the engine only. */
     volatile Phase phase = Phase.GREETING;
@@ -59,8 +64,8 @@ final class Link {
     /** How many received parts of answers have not been acknowledged yet. */
     int taken;
 
-    /** How many events of this replica the peer lacked when it last reported its version. */
-    OptionalLong unseen = OptionalLong.empty();
+    /** Whether the replica has processed a version of the peer. */
+    boolean hasShownVersion;
 
     /** Whether the peer has reported its version over this link. What it lacked before that cannot be in transit. */
     boolean compared;
@@ -73,6 +78,11 @@ final class Link {
 
     /** Whether the peer has announced that it reads a status. */
     boolean hasAnnounced;
+
+    /** Whether the peer has announced that it has a storage. */
+    boolean hasStorage;
+
+    private int untilReceipt;
 
     /** How far the peer is with getting the data; null until it has said so or sent data. */
     LinkMessage.Status.@Nullable Stage stage;
@@ -117,6 +127,11 @@ final class Link {
         this.attempt = attempt;
         this.liveness = liveness;
         this.outbox = outbox;
+    }
+
+    /** Returns the replica of the peer, after the handshake. */
+    ReplicaId peerId() {
+        return Objects.requireNonNull(peer).replica();
     }
 
     /** Returns whether incoming messages are discarded. Thread-safe. */
@@ -174,7 +189,16 @@ final class Link {
         if (ready != null) {
             return new Outgoing.Ready(ready);
         }
-        Outbox.Item item = phase == Phase.OPEN || phase == Phase.LEAVING ? outbox.poll() : null;
+        if (phase != Phase.OPEN && phase != Phase.LEAVING) {
+            return pollEnd();
+        }
+        boolean hasReceipt = receipts.isDue && receipts.isReady;
+        Outbox.Item item = hasReceipt && untilReceipt == 0 ? null : outbox.poll();
+        if (item == null && hasReceipt) {
+            untilReceipt = BETWEEN_RECEIPTS;
+            return new Outgoing.Receipt();
+        }
+        untilReceipt = item == null ? BETWEEN_RECEIPTS : Math.max(0, untilReceipt - 1);
         if (item instanceof Outbox.Item.Push push) {
             return new Outgoing.Ready(new LinkMessage.Data(LinkMessage.Data.Kind.PUSH, push.body()));
         } else if (item instanceof Outbox.Item.Answer answer) {

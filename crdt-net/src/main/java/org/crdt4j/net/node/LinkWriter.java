@@ -16,6 +16,7 @@ import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.message.LinkMessage.Receipt;
 import org.crdt4j.net.message.StatusFormat;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.Transport;
@@ -117,6 +118,7 @@ final class LinkWriter {
         Map<LinkCapability, byte[]> own = new EnumMap<>(LinkCapability.class);
         own.put(LinkCapability.PACKED_PUSHES, new byte[0]);
         own.put(LinkCapability.PACKED_TAGS, new byte[0]);
+        own.put(LinkCapability.RECEIPTS, new byte[0]);
         var status = new StatusFormat.Announced(
                 driver.readiness().stage(), driver.participant().isEphemeral());
         own.put(LinkCapability.STATUS, status.toBytes());
@@ -156,12 +158,23 @@ final class LinkWriter {
             }
         } else if (next instanceof Outgoing.Digest) {
             writeDigest();
+        } else if (next instanceof Outgoing.Receipt) {
+            writeReceipt();
         } else if (next instanceof Outgoing.Part part) {
             writePart(part.parts());
         } else {
             frames.flush();
             connection.finish();
             finished = true;
+        }
+    }
+
+    private void writeReceipt() throws IOException {
+        Receipt numbers = driver.stepFor((engine, now) -> engine.receipts().take(link));
+        Receipt receipt = numbers.with(driver.participant().token().orElse(null));
+        for (LinkMessage message :
+                driver.stepFor((engine, now) -> engine.receipts().messagesFor(link, receipt))) {
+            frames.add(message);
         }
     }
 
@@ -176,7 +189,7 @@ final class LinkWriter {
         byte[] report = driver.participant()
                 .reportFor(peer.replica(), OlderNodes.isOlder(peer))
                 .orElse(null);
-        if (report != null) {
+        if (report != null && !driver.hasHandedOverIdentity()) {
             append(Data.Kind.DIGEST, report);
         }
     }

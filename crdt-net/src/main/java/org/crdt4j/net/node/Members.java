@@ -51,6 +51,9 @@ final class Members {
     private final long exchange;
     private long reunionAt;
     private boolean lookAround;
+    private boolean isSearching;
+    private boolean lacksLinks;
+    private long moreLinksAt;
 
     /** Until when not to dial members that keep only a few links and have enough of them. */
     private final Map<ReplicaId, Long> contentUntil = new BoundedMap<>(REMEMBERED);
@@ -320,6 +323,39 @@ final class Members {
         outputs.deadlineMoved();
     }
 
+    /** Dials a member at once, even if there are enough links, unless this node dials only its seeds. */
+    void seekNow(MemberStatus member, long now) {
+        if (member.address() != null && config.limits().mesh() > 0 && roster.link(member.id()) == null) {
+            seeds.heardOf(member.id(), member.address(), Integer.MAX_VALUE, now);
+            outputs.deadlineMoved();
+        }
+    }
+
+    /** Dials all seeds at once, because this node is leaving and none of its links leads to a node that stays. */
+    void searches(long now) {
+        isSearching = true;
+        seeds.hurry(now);
+        outputs.deadlineMoved();
+    }
+
+    /** Dials further members of a large cluster, if a call waits for more peers than there are links to nodes that stay. */
+    void needsLinks(int count, long now) {
+        long missing = count
+                - roster.links().stream()
+                        .filter(link -> !link.receipts.isLeaving())
+                        .count();
+        lacksLinks = missing > 0;
+        if (!view.isPartial() || missing <= 0 || now < moreLinksAt) {
+            return;
+        }
+        moreLinksAt = now + NEW_NANOS;
+        List<ReplicaId> strangers = strangers();
+        for (long left = Math.min(missing - seeds.underWay(now), strangers.size()); left > 0; left--) {
+            Rumour belief = membership.belief(strangers.remove(random.nextInt(strangers.size())));
+            seekNow(MemberStatus.of(Objects.requireNonNull(belief)), now);
+        }
+    }
+
     private void seekAbove(long now) {
         ReplicaId above = membership.above();
         Rumour belief = above == null || roster.link(above) != null ? null : membership.belief(above);
@@ -415,6 +451,8 @@ final class Members {
         ReplicaId seed = seeds.peer(address);
         belief = seed == null ? null : membership.belief(seed);
         return view.isPartial()
+                && !isSearching
+                && !lacksLinks
                 && roster.size() > 0
                 && belief != null
                 && belief.state().isPresent()
@@ -455,6 +493,14 @@ final class Members {
     List<MemberStatus> present() {
         return all().stream()
                 .filter(member -> !member.id().equals(self) && isPresent(member.id()))
+                .toList();
+    }
+
+    /** Returns the other members that have no link and have not left. A dead one may only have been cut off. */
+    List<MemberStatus> withoutLink() {
+        return membership.others().stream()
+                .filter(belief -> belief.state() != MemberState.LEFT && roster.link(belief.replica()) == null)
+                .map(MemberStatus::of)
                 .toList();
     }
 

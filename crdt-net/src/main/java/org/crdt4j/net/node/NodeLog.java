@@ -226,6 +226,21 @@ final class NodeLog implements NodeListener {
                 failure);
     }
 
+    /** Logs that the node stops with changes that it has not handed over. */
+    void stopsWith(long changes, boolean isLast, boolean isStored) {
+        Level ofLoss = isLast ? Level.INFO : Level.WARNING;
+        Level ofDelay = isLast ? Level.DEBUG : Level.INFO;
+        LOGGER.log(
+                isStored ? ofDelay : ofLoss,
+                "{0}: stops with {1} that no other node has confirmed, because {2}. {3}",
+                name,
+                changes + (changes == 1 ? " change" : " changes"),
+                isLast ? "it knows no node that stays" : "no node that stays has answered in time",
+                isStored
+                        ? "They are in its storage, and spread when it starts again"
+                        : "It has no storage, so they may be lost");
+    }
+
     private boolean isNews(String kind, PeerAddress remote) {
         return isNews(kind + " " + remote.host());
     }

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param ping the silence after which a peer is pinged
  * @param silence the silence after which a link is closed; longer than {@code ping}
  * @param write how long a peer may accept no bytes before its link is closed
- * @param close how long {@link GossipNode#close()} waits for queued messages to be sent
+ * @param close the longest time that {@link GossipNode#close()} and {@link GossipNode#leave()} take to hand changes over and to say farewell
  * @param quarantine how long a peer that has sent damaged bytes is refused
  * @param probe the interval between two probes of members; a member has two fifths of it to answer
  * @param forget how long a member that is dead or has left is remembered; at least {@code probe}
@@ -46,7 +46,7 @@ public record NodeTimers(
     }
 
     /**
-     * Returns the default timers: connect 3 s, handshake 5 s, ping 3 s, silence 10 s, write 10 s, close 2 s, quarantine 30 s, probe 500 ms,
+     * Returns the default timers: connect 3 s, handshake 5 s, ping 3 s, silence 10 s, write 10 s, close 20 s, quarantine 30 s, probe 500 ms,
      * forget 1 h.
      */
     public static NodeTimers standard() {
@@ -56,7 +56,7 @@ public record NodeTimers(
                 Duration.ofSeconds(3),
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(10),
-                Duration.ofSeconds(2),
+                Duration.ofSeconds(20),
                 Duration.ofSeconds(30),
                 Duration.ofMillis(500),
                 Duration.ofHours(1));
@@ -91,6 +91,16 @@ public record NodeTimers(
      */
     public NodeTimers withWrite(Duration newWrite) {
         return new NodeTimers(connect, handshake, ping, silence, newWrite, close, quarantine, probe, forget);
+    }
+
+    /**
+     * Returns a copy with another limit for stopping. It should be shorter than the time after which the process is killed.
+     *
+     * @param newClose the longest time that a node takes to hand its changes over and to say farewell
+     * @return the timers
+     */
+    public NodeTimers withClose(Duration newClose) {
+        return new NodeTimers(connect, handshake, ping, silence, write, newClose, quarantine, probe, forget);
     }
 
     /**

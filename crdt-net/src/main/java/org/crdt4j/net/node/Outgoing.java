@@ -16,6 +16,9 @@ sealed interface Outgoing {
     /** The next part of an answer, to be created now; the rest is returned with {@link Engine#resume}. */
     record Part(Iterator<byte[]> parts) implements Outgoing {}
 
+    /** A receipt, to be taken from {@link Receipts} now, before its token is taken from the replica. */
+    record Receipt() implements Outgoing {}
+
     /** The end of writing, to be signalled to the other side. */
     record Finish() implements Outgoing {}
 }

@@ -11,6 +11,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Divergence;
 import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 
@@ -64,6 +65,26 @@ interface Participant {
     /** Whether the replica has all events of a version. */
     default boolean covers(VersionVector version) {
         return true;
+    }
+
+    /** Whether the replica can say what it has, and pass that on. */
+    default boolean canHandOver() {
+        return false;
+    }
+
+    /** Returns the latest event of each origin that readers can see. */
+    default VersionVector events() {
+        return VersionVector.empty();
+    }
+
+    /** Returns the token for a receipt; empty if the replica needs the digest of a peer first. */
+    default Optional<ReadToken> token() {
+        return Optional.empty();
+    }
+
+    /** Whether the replica has the events of a token, also in its storage if it has one. */
+    default boolean hasStored(ReadToken token) {
+        return false;
     }
 
     /** Retires a member without storage that has been absent for long. */
@@ -168,6 +189,26 @@ interface Participant {
                 Thread.currentThread().interrupt();
                 return false;
             }
+        }
+
+        @Override
+        public boolean canHandOver() {
+            return replica.isOpen();
+        }
+
+        @Override
+        public VersionVector events() {
+            return replica.readToken().upTo();
+        }
+
+        @Override
+        public Optional<ReadToken> token() {
+            return replica.unambiguousToken();
+        }
+
+        @Override
+        public boolean hasStored(ReadToken token) {
+            return replica.hasStored(token);
         }
 
         @Override

@@ -3,9 +3,11 @@ package org.crdt4j.net.node;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.antientropy.AntiEntropy;
+import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.dissemination.Dissemination;
 import org.crdt4j.net.internal.BoundedMap;
 import org.crdt4j.net.membership.Absences;
@@ -40,6 +42,8 @@ final class Peers {
     private final Members members;
     private final Readiness readiness;
     private final Absences absences;
+    private final Receipts receipts;
+    private final Departure departure;
     private final ReplicaId self;
     private final Map<ReplicaId, Boolean> linkedBefore = new BoundedMap<>(REMEMBERED);
     private boolean metItself;
@@ -58,6 +62,8 @@ final class Peers {
         bindings = new Bindings(members::isAnyPresent);
         readiness = new Readiness(config, roster, members, seeds, outputs);
         absences = config.absences();
+        receipts = new Receipts(roster, members, outputs);
+        departure = new Departure(config, random, outputs, roster, seeds, members, receipts);
         this.self = self.replica();
     }
 
@@ -68,6 +74,14 @@ final class Peers {
     /** Returns the members of the cluster. */
     Members members() {
         return members;
+    }
+
+    Receipts receipts() {
+        return receipts;
+    }
+
+    Departure departure() {
+        return departure;
     }
 
     Readiness readiness() {
@@ -104,6 +118,10 @@ final class Peers {
         members.linked(link, peer, now);
         joinTree(now);
         dissemination.catchUp(peer.replica(), now);
+        departure.linked(peer.replica());
+        if (OlderNodes.isOlder(peer)) {
+            receipts.announced(link, false);
+        }
         outputs.deadlineMoved();
     }
 
@@ -114,6 +132,7 @@ final class Peers {
             return;
         }
         link.hasAnnounced = true;
+        link.hasStorage = !theirs.isEphemeral();
         if (theirs.isEphemeral()) {
             absences.met(peer.replica(), now);
             outputs.deadlineMoved();
@@ -131,6 +150,8 @@ final class Peers {
             antiEntropy.unlinked(peer.replica());
             seeds.unlinked(peer.replica(), now);
             members.unlinked(link, peer, now);
+            receipts.unlinked(link);
+            departure.unlinked(link);
             outputs.deadlineMoved();
             outputs.tell(listener -> listener.unlinked(peer.replica(), peer.name()));
         }
@@ -161,6 +182,10 @@ final class Peers {
     /** Notes that dialing has failed, or the handshake after it. */
     void dialFailed(PeerAddress seed, DialFailure failure, long now) {
         readiness.survey().failed(seed, failure);
+        ReplicaId expected = seeds.peer(seed);
+        if (failure == DialFailure.VACANT && expected != null) {
+            departure.isVacant(expected);
+        }
         ReplicaId missed = seeds.failed(seed, now);
         if (missed != null) {
             members.unreachable(missed, now);
@@ -193,6 +218,9 @@ final class Peers {
 
     /** Processes a message if it concerns members or the dissemination of deltas. Returns whether it did. */
     boolean received(Link link, Identity peer, LinkMessage message, long now) {
+        if (message instanceof LinkMessage.Pong pong) {
+            receipts.ponged(link, pong);
+        }
         if (members.received(link, peer, message, now)) {
             return true;
         }
@@ -277,11 +305,9 @@ final class Peers {
     /** Notes that the replica has processed data of a peer. */
     void took(Identity peer, Data data, Reaction reaction, long now) {
         Link link = roster.link(peer.replica());
-        if (link != null && reaction.unseen().isPresent()) {
-            if (link.unseen.isEmpty()) {
-                outputs.deadlineMoved(); // a thread may be waiting for it
-            }
-            link.unseen = reaction.unseen();
+        if (link != null && !link.hasShownVersion && reaction.unseen().isPresent()) {
+            link.hasShownVersion = true;
+            outputs.deadlineMoved(); // a thread may be waiting for it
         }
         if (link != null) {
             readiness.took(link, data, reaction);
@@ -327,7 +353,8 @@ final class Peers {
 
     /** Returns the links to close now, because there are enough others. */
     List<Link> toShed(long now) {
-        return members.toShed(dissemination::isOfTree, now);
+        return members.toShed(
+                peer -> dissemination.isOfTree(peer) || receipts.needs(Objects.requireNonNull(roster.link(peer))), now);
     }
 
     private boolean isAnswered(ReplicaId peer) {
@@ -380,6 +407,8 @@ final class Peers {
     void tick(long now) {
         members.tick(now);
         readiness.review(now);
+        receipts.tick(now);
+        departure.review(now);
         retireAbsent(now);
         joinTree(now);
         long followUps = dissemination.news().followUps();
@@ -414,6 +443,7 @@ final class Peers {
 
     long deadline() {
         long deadline = Math.min(seeds.deadline(), antiEntropy.deadline());
+        deadline = Math.min(deadline, receipts.deadline());
         deadline = Math.min(deadline, Math.min(readiness.deadline(), absences.deadline()));
         return Math.min(deadline, Math.min(members.deadline(), dissemination.deadline()));
     }

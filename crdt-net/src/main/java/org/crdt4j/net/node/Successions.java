@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
-import java.util.List;
+import java.util.Optional;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.replica.Replica;
@@ -41,10 +41,12 @@ final class Successions implements NodeListener {
     }
 
     /** Hands the identity of a replica that leaves over to one of its peers, if there is any. */
-    static void handOver(Replica replica, List<PeerStatus> peers, Driver driver) {
-        if (!peers.isEmpty()) {
+    static void handOver(Replica replica, Driver driver) {
+        Optional<ReplicaId> heir =
+                driver.stepFor((engine, now) -> engine.departure().heir());
+        if (heir.isPresent()) {
             driver.keepAnnouncement();
-            replica.succession().handOver(peers.get(0).id());
+            replica.succession().handOver(heir.get());
         }
     }
 }

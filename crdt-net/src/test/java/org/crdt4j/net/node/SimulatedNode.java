@@ -2,6 +2,8 @@
 package org.crdt4j.net.node;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +19,7 @@ import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.message.LinkMessage.Receipt;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
@@ -43,6 +46,14 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     int needlessWakeUps;
 
     private long tickAt = Long.MAX_VALUE;
+
+    /** The steps of an orderly stop that are still to come. Each follows the end of a {@link Departure}. */
+    private final Deque<Runnable> stopping = new ArrayDeque<>();
+
+    private boolean isBetweenSteps;
+
+    /** How many changes it has reported as not handed over. */
+    long remaining;
 
     SimulatedNode(SimulatedCluster<P> cluster, P replica, PeerAddress address, List<PeerAddress> seeds) {
         this.cluster = cluster;
@@ -77,12 +88,50 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         ends.values().forEach(end -> end.closed = true);
     }
 
+    /** Stops in order, with the steps of {@link GossipNode#leave} or {@link GossipNode#close}. */
+    void stop(boolean forGood) {
+        stopping.add(() -> {
+            if (forGood && replica instanceof Participant.Real real) {
+                engine.departure().heir().ifPresent(real.replica().succession()::handOver);
+            }
+            handOverChanges();
+        });
+        stopping.add(() -> {
+            remaining = engine.departure().remaining(replica.events());
+            sayFarewell(forGood);
+        });
+        handOverChanges();
+    }
+
+    private void handOverChanges() {
+        isBetweenSteps = false;
+        step(engine -> engine.departure().begin(replica.events(), !replica.isEphemeral(), cluster.now));
+    }
+
+    /** Takes only the last step of an orderly stop. */
+    void sayFarewell(boolean forGood) {
+        step(forGood ? engine -> engine.leaveForGood(cluster.now) : engine -> engine.leave(cluster.now));
+        exitWhenClosed();
+    }
+
+    private void exitWhenClosed() {
+        if (engine.connections() == 0) {
+            crash();
+        } else {
+            cluster.schedule(cluster.now + 10_000_000, this::exitWhenClosed);
+        }
+    }
+
     // --- the counterpart of Driver
 
     void step(Consumer<Engine> step) {
         step.accept(engine);
         long deadline = engine.outputs().takeDeadline();
         engine.outputs().take().forEach(this::perform);
+        if (!stopping.isEmpty() && !isBetweenSteps && engine.departure().outcome() != null) {
+            isBetweenSteps = true;
+            cluster.schedule(cluster.now, stopping.remove());
+        }
         long planned = tickAt;
         if (deadline < planned) {
             planTick();
@@ -113,6 +162,8 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             cluster.schedule(cluster.now, () -> pump(ends.get(wake.link())));
         } else if (action instanceof Action.Close close) {
             cluster.schedule(cluster.now, () -> close(ends.get(close.link())));
+        } else if (action instanceof Action.EndWait end) {
+            end.outcome().accept(end.reached());
         } else if (action instanceof Action.Tell tell) {
             tell.event().accept(this);
         }
@@ -178,6 +229,12 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             send(end, Data.Kind.DIGEST, replica.digest());
             replica.reportFor(Objects.requireNonNull(end.link.peer).replica(), false)
                     .ifPresent(report -> send(end, Data.Kind.DIGEST, report));
+        } else if (next instanceof Outgoing.Receipt) {
+            Receipt receipt =
+                    engine.receipts().take(end.link).with(replica.token().orElse(null));
+            engine.receipts()
+                    .messagesFor(end.link, receipt)
+                    .forEach(each -> cluster.send(end, Frame.encode(each), null));
         } else if (next instanceof Outgoing.Part part) {
             Iterator<byte[]> parts = part.parts();
             byte[] body = parts.next();
@@ -212,6 +269,9 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 }
                 message = end.link.isEnding() ? null : end.decoder.next();
             }
+            for (Receipts.Check check : engine.receipts().checks()) {
+                step(engine -> engine.checked(check.link(), check.newestAt(replica), cluster.now));
+            }
         } catch (RefusedException e) {
             end.assembler.release();
             step(engine -> engine.refuse(end.link, e.reason(), cluster.now));
@@ -225,7 +285,12 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         @Nullable RefusedException[] refusal = new RefusedException[1];
         step(engine -> {
             try {
+                boolean wasEstablished = end.link.established;
                 data[0] = engine.received(end.link, message, cluster.now);
+                if (end.link.established && !wasEstablished && end.other != null) { // in place of the capabilities
+                    end.link.hasStorage = !end.other.node.replica.isEphemeral();
+                    engine.receipts().announced(end.link, true);
+                }
             } catch (RefusedException e) {
                 refusal[0] = e;
             }

@@ -1,0 +1,297 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.net.internal.BoundedMap;
+import org.crdt4j.net.membership.Roster;
+import org.crdt4j.net.membership.Seeds;
+import org.crdt4j.net.message.LinkMessage.Receipt;
+import org.crdt4j.net.transport.PeerAddress;
+import org.crdt4j.replica.Reaction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a node that stops may say its farewell: when a node that is not leaving has all its events, or when there is no such node to
+ * wait for. Until then the node works as usual. Part of the {@link Engine}.
+ *
+ * <p>All peers of a node may be leaving too. So each leaving node tells its distance from a node that stays. It passes on the events of
+ * peers that are farther away, and stays until these are gone. A node without any such path dials the other members.
+ */
+final class Departure {
+    /** How long a node looks for a path to a node that stays, while a member may still be one. */
+    private static final long SEARCH_NANOS = 5_000_000_000L;
+
+    /** A peer that has not answered, and has been silent for this long, is not expected to answer. */
+    private static final long ANSWER_NANOS = 1_000_000_000;
+
+    /** A node with so many links will probably hear of a path, and dials only one member in {@link #DIAL_NANOS}. */
+    private static final int MANY_LINKS = 5;
+
+    private static final long DIAL_NANOS = 250_000_000;
+    private static final int DIALS_AT_ONCE = 8;
+    private static final int REMEMBERED = 1000;
+
+    enum Outcome {
+        /** A node that was not leaving has all events. */
+        HANDED_OVER,
+        /** All other members have stopped, or are stopping. */
+        LAST,
+        /** A member may stay, but none has confirmed the events in time. */
+        GAVE_UP
+    }
+
+    private final Roster<Link> roster;
+    private final Members members;
+    private final Seeds<PeerAddress> seeds;
+    private final Receipts receipts;
+    private final Outputs outputs;
+    private final RandomGenerator random;
+    private final long limit;
+
+    /** Members that may still count as alive, but have ended their link on purpose or no longer listen. */
+    private final Map<ReplicaId, Boolean> gone = new BoundedMap<>(REMEMBERED);
+
+    /** The events of the last peers without a storage whose links were lost, and which may still run. */
+    private final Map<ReplicaId, VersionVector> outOfReach = new BoundedMap<>(MANY_LINKS);
+
+    /** The events that earlier peers have in their storages. */
+    private VersionVector stored = VersionVector.empty();
+
+    /** The events that are being handed over. */
+    private VersionVector events = VersionVector.empty();
+
+    private boolean hasStorage;
+
+    /** The members that are still to be dialed; null until the search begins. */
+    private @Nullable List<MemberStatus> untried;
+
+    private long firstQuestion;
+    private long question;
+    private long kept;
+    private long startedAt;
+    private long searchUntil;
+    private long dialAt;
+    private @Nullable Outcome outcome;
+
+    Departure(
+            NodeConfig config,
+            RandomGenerator random,
+            Outputs outputs,
+            Roster<Link> roster,
+            Seeds<PeerAddress> seeds,
+            Members members,
+            Receipts receipts) {
+        this.roster = roster;
+        this.members = members;
+        this.seeds = seeds;
+        this.receipts = receipts;
+        this.outputs = outputs;
+        this.random = random;
+        limit = config.timers().close().toNanos();
+    }
+
+    /** Begins to hand over what the replica has now. A further call includes later events, and does not extend the limit. */
+    void begin(VersionVector here, boolean isStored, long now) {
+        events = here;
+        hasStorage = isStored;
+        question = receipts.ask(now);
+        outcome = null;
+        if (firstQuestion == 0) {
+            firstQuestion = question;
+            startedAt = now;
+            searchUntil = now + SEARCH_NANOS;
+        }
+        review(now);
+    }
+
+    /** Returns how the last call of {@link #begin} has ended; null while it has not. */
+    @Nullable
+    Outcome outcome() {
+        return outcome;
+    }
+
+    /** Returns when the farewell has to end: a tenth of the limit is reserved for it, and it may take 2 s if they are left. */
+    long farewellUntil(long now) {
+        long end = (firstQuestion == 0 ? now : startedAt) + limit;
+        return now + Math.max(limit / 10, Math.min(2 * ANSWER_NANOS, end - now));
+    }
+
+    /** Returns the peer that is nearest to a node that stays, preferably one that has all events; empty if no peer leads to such a node. */
+    Optional<ReplicaId> heir() {
+        return roster.links().stream()
+                .filter(link -> hasAnswered(link) && link.receipts.distance < Receipt.NO_ROUTE)
+                .min(Comparator.comparing((Link link) -> link.receipts.ours.kept < question)
+                        .thenComparingInt(link -> link.receipts.distance))
+                .map(Link::peerId);
+    }
+
+    /** Returns how many events of a version are not known to be at a node that stays or has a storage. */
+    long remaining(VersionVector here) {
+        if (outcome == Outcome.HANDED_OVER) {
+            return 0;
+        }
+        VersionVector elsewhere = outOfReach.values().stream().reduce(stored, VersionVector::join);
+        for (Link link : roster.links()) {
+            if (!link.receipts.isLeaving() || link.hasStorage) {
+                elsewhere = elsewhere.join(link.receipts.version);
+            }
+        }
+        return new Reaction.Seen(here, elsewhere).unseen();
+    }
+
+    // --- members
+
+    void linked(ReplicaId peer) {
+        gone.remove(peer);
+        outOfReach.remove(peer);
+    }
+
+    void unlinked(Link link) {
+        if (link.hasStorage) {
+            stored = link.receipts.version.join(stored);
+        } else if (!link.receipts.isLeaving() && !link.spare) {
+            outOfReach.put(link.peerId(), link.receipts.version);
+        }
+    }
+
+    /** Notes that the link to a member was cut on purpose, so that it is of no use to wait for it. */
+    void isCut(ReplicaId member) {
+        gone.put(member, true);
+    }
+
+    /** Notes that no process listens at the address of a member. Other peers may still reach it, for example behind NAT. */
+    void isVacant(ReplicaId member) {
+        if (roster.size() == 0) {
+            hasStopped(member);
+        }
+    }
+
+    /** Notes that a member has said its farewell. */
+    void hasStopped(ReplicaId member) {
+        gone.put(member, true);
+        outOfReach.remove(member);
+    }
+
+    // --- the decision
+
+    /** Acts on the answers so far. It does nothing unless the node is leaving. */
+    void review(long now) {
+        if (firstQuestion == 0) {
+            return;
+        }
+        List<Link> links = List.copyOf(roster.links());
+        int distance = Receipt.NO_ROUTE;
+        for (Link link : links) {
+            kept = Math.max(kept, link.receipts.ours.kept);
+            if (hasAnswered(link) && !link.receipts.ours.isRefused) {
+                distance = Math.min(distance, link.receipts.distance + 1);
+            }
+        }
+        receipts.leavesAt(distance);
+        links.forEach(link -> relay(link, now));
+        if (outcome == null) {
+            outcome = decide(links, now);
+            if (outcome != null) {
+                outputs.deadlineMoved(); // a thread waits for it
+            }
+        }
+    }
+
+    private boolean hasAnswered(Link link) {
+        return link.receipts.ours.heard >= firstQuestion;
+    }
+
+    private boolean isAboutToAnswer(Link link, long now) {
+        long patience = ANSWER_NANOS + 2 * members.roundTrip(link.peerId());
+        return !hasAnswered(link) && now - Math.max(startedAt, link.liveness.lastHeard()) < patience;
+    }
+
+    private boolean dependsOnThisNode(Link link) {
+        return link.receipts.distance > receipts.distance();
+    }
+
+    private void relay(Link link, long now) {
+        LinkReceipts state = link.receipts;
+        if (state.relayed > state.theirs.kept && kept >= state.relayedBy) {
+            state.theirs.kept = state.relayed;
+            receipts.send(link);
+        }
+        if (dependsOnThisNode(link) && state.relayed <= state.theirs.kept && state.theirs.held > state.theirs.kept) {
+            state.relayed = state.theirs.held;
+            state.relayedBy = receipts.ask(now);
+        }
+    }
+
+    private @Nullable Outcome decide(List<Link> links, long now) {
+        boolean isLate = now - startedAt >= limit - limit / 10;
+        boolean hasRoute = receipts.distance() < Receipt.NO_ROUTE;
+        if (hasRoute) {
+            searchUntil = now + SEARCH_NANOS;
+            untried = null;
+        }
+        boolean expectsAnswer = links.stream().anyMatch(link -> isAboutToAnswer(link, now));
+        if (kept >= question || events.isEmpty()) {
+            boolean isNeeded =
+                    expectsAnswer || links.stream().anyMatch(link -> dependsOnThisNode(link) || isStoring(link));
+            return isNeeded && !isLate ? null : Outcome.HANDED_OVER;
+        } else if (isLate) {
+            return Outcome.GAVE_UP;
+        } else if (hasRoute || (expectsAnswer && now - startedAt < ANSWER_NANOS)) {
+            return null; // a link that makes no progress is closed, which ends the route
+        }
+        boolean isSearching = search(now);
+        if (links.stream().anyMatch(link -> isStoring(link) || mayTakeMore(link))) {
+            return null;
+        } else if (!isSearching && !mayAnyStay()) {
+            return Outcome.LAST;
+        }
+        return now >= searchUntil ? Outcome.GAVE_UP : null;
+    }
+
+    /* If the whole cluster stops, the events go to the nodes that have a storage. */
+    private boolean isStoring(Link link) {
+        LinkReceipts state = link.receipts;
+        return receipts.distance() == Receipt.NO_ROUTE
+                && state.isLeaving()
+                && ((link.hasStorage && state.ours.held < question && !state.ours.isRefused)
+                        || (hasStorage && state.theirs.held < state.theirs.heard && !state.theirs.isRefused));
+    }
+
+    /* A peer may be paused, or refuse only a part of a long answer. */
+    private boolean mayTakeMore(Link link) {
+        return !link.receipts.isLeaving()
+                && (hasAnswered(link) ? link.outbox.isAnswering() : link.receipts.lacks(events) > 0);
+    }
+
+    private boolean mayAnyStay() {
+        return members.present().stream().anyMatch(member -> {
+            Link link = roster.link(member.id());
+            return link == null ? !gone.containsKey(member.id()) : !link.receipts.isLeaving();
+        });
+    }
+
+    /* Dials the seeds and each member once. Returns whether that is still going on. */
+    private boolean search(long now) {
+        if (untried == null) {
+            untried = new ArrayList<>(members.withoutLink());
+            members.searches(now);
+        }
+        while (!untried.isEmpty()
+                && seeds.underWay(now) < DIALS_AT_ONCE
+                && (roster.size() < MANY_LINKS || now >= dialAt)) {
+            members.seekNow(untried.remove(random.nextInt(untried.size())), now);
+            dialAt = now + DIAL_NANOS;
+            if (roster.size() == 0) {
+                searchUntil = now + SEARCH_NANOS;
+            }
+        }
+        return !untried.isEmpty() || seeds.underWay(now) > 0;
+    }
+}

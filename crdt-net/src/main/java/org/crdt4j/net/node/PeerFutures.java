@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+
+/**
+ * Makes the futures of calls that wait for peers. They complete in a pool of their own, since the stages that depend on them are code of
+ * the application: it must not hold up a connection, and it may wait for another such future. Thread-safe.
+ */
+final class PeerFutures {
+    private static final int LEAST_THREADS = 4;
+
+    private final Driver driver;
+    private final ForkJoinPool pool;
+
+    PeerFutures(Driver driver) {
+        this.driver = driver;
+        pool = new ForkJoinPool(
+                Math.max(LEAST_THREADS, Runtime.getRuntime().availableProcessors()), this::newThread, null, true);
+    }
+
+    private ForkJoinWorkerThread newThread(ForkJoinPool owner) {
+        ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(owner);
+        thread.setName("crdt4j-" + driver.participant().name() + "-futures");
+        return thread;
+    }
+
+    static void check(int peers, Duration timeout) {
+        if (peers < 0) {
+            throw new IllegalArgumentException("the number of peers must not be negative: " + peers);
+        }
+        NodeTimers.positive("timeout", Objects.requireNonNull(timeout, "timeout"));
+    }
+
+    /** Starts to wait until peers have the events of this replica or, for a read, until it has theirs. */
+    CompletableFuture<Void> await(boolean isRead, int peers, Duration timeout) {
+        check(peers, timeout);
+        if (peers == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> future = new CompletableFuture<>();
+        IntConsumer outcome = reached -> execute(() -> {
+            if (reached >= peers) {
+                future.complete(null);
+            } else {
+                future.completeExceptionally(tooFew(isRead, peers, reached, timeout));
+            }
+        });
+        PeerWaits.Request request =
+                new PeerWaits.Request(isRead, peers, TimeUnit.NANOSECONDS.convert(timeout), outcome);
+        long question = driver.stepFor((engine, now) -> engine.receipts().await(request, now));
+        CompletableFuture<Void> unused = future.whenComplete((done, failure) -> {
+            if (failure != null) { // the application may have cancelled it
+                driver.step((engine, now) -> engine.receipts().cancel(question));
+            }
+        });
+        return future;
+    }
+
+    private TooFewPeersException tooFew(boolean isRead, int peers, int reached, Duration timeout) {
+        String count = reached + " of " + peers + " peers";
+        String when = driver.hasLeft()
+                ? " before the node stopped"
+                : " within " + TimeUnit.MILLISECONDS.convert(timeout) + " ms";
+        String message = isRead
+                ? "the node has caught up with " + count + when + ", so reads may return older values"
+                : count + " have confirmed the changes" + when
+                        + ". The changes stay in the replica and can still spread, so do not make them again";
+        return new TooFewPeersException(message, peers, reached);
+    }
+
+    private void execute(Runnable completion) {
+        try {
+            pool.execute(completion);
+        } catch (RejectedExecutionException closed) { // the node has stopped, so this is the thread of the caller
+            completion.run();
+        }
+    }
+
+    /** Lets the threads end when they have completed the last futures. */
+    void close() {
+        pool.shutdown();
+    }
+}
