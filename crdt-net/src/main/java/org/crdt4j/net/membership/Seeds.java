@@ -426,6 +426,14 @@ public final class Seeds<A> {
         }
     }
 
+    /** Makes one address due at once. */
+    public void hurry(A address, long now) {
+        Seed<A> seed = seeds.get(address);
+        if (seed != null) {
+            seed.dueAt = now;
+        }
+    }
+
     private void retry(Seed<A> seed, long now) {
         long first = seed.gossiped ? pace.most() : pace.first();
         long most = seed.gossiped ? GOSSIPED_BACKOFF_FACTOR * pace.most() : pace.most();

@@ -327,6 +327,7 @@ final class Members {
     void seekNow(MemberStatus member, long now) {
         if (member.address() != null && config.limits().mesh() > 0 && roster.link(member.id()) == null) {
             seeds.heardOf(member.id(), member.address(), Integer.MAX_VALUE, now);
+            seeds.hurry(member.address(), now);
             outputs.deadlineMoved();
         }
     }

@@ -183,7 +183,7 @@ final class Peers {
     void dialFailed(PeerAddress seed, DialFailure failure, long now) {
         readiness.survey().failed(seed, failure);
         ReplicaId expected = seeds.peer(seed);
-        if (failure == DialFailure.VACANT && expected != null) {
+        if (failure == DialFailure.REFUSED && expected != null) {
             departure.isVacant(expected);
         }
         ReplicaId missed = seeds.failed(seed, now);

@@ -23,6 +23,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
+import org.crdt4j.replica.ReadToken;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +45,15 @@ final class FrameTest {
                 new LinkMessage.Graft(-5),
                 new LinkMessage.Prune(),
                 new LinkMessage.Status(LinkMessage.Status.Stage.HAS_DATA, List.of()),
+                new LinkMessage.Receipt(1, 0, 0, 0, 0, false, null),
+                new LinkMessage.Receipt(
+                        9,
+                        7,
+                        5,
+                        3,
+                        LinkMessage.Receipt.NO_ROUTE,
+                        true,
+                        ReadToken.parse("a=4,ffffffffffffffff.2=9~a=77")),
                 new LinkMessage.Status(
                         LinkMessage.Status.Stage.SEED_DOWN,
                         List.of(new LinkMessage.Status.Absence(new ReplicaId(-7, 3), Long.MAX_VALUE))),
