@@ -154,7 +154,7 @@ final class RecordPlace {
     private @Nullable Object stored(@Nullable Object value, ValueClasses classes) {
         return conversion == null || value == null
                 ? value
-                : conversion.stored(value, classes.declaredChanges()::isRegistered);
+                : conversion.stored(value, classes.declaredChanges().registrations());
     }
 
     /** Replaces the stored form of this component among the constructor arguments by its value, and notes an unusual form. */
@@ -164,7 +164,8 @@ final class RecordPlace {
             return;
         }
         try {
-            Object shown = collections.convert(conversion.shown(stored));
+            Object shown = collections.convert(
+                    conversion.shown(stored, in.classes().declaredChanges().registrations()));
             components[index] = shown;
             if (!Contents.areSame(stored, stored(shown, in.classes()))) {
                 otherForms.add(new OtherForm(this, shown, stored));

@@ -2,6 +2,7 @@
 package org.crdt4j.codec;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.internal.Registrations;
 import org.jspecify.annotations.Nullable;
 
 /** Tells documents what the histories of a codec's classes declare. */
@@ -16,6 +18,7 @@ final class RegisteredChanges implements DeclaredChanges {
 
     private final Map<Class<?>, KnownClass> byClass;
     private final Remainders remainders;
+    private final Registrations registrations;
 
     /* found on first use, as the classes are registered after this is created */
     private volatile @Nullable Map<String, List<Class<?>>> byNewName;
@@ -23,6 +26,21 @@ final class RegisteredChanges implements DeclaredChanges {
     RegisteredChanges(Map<Class<?>, KnownClass> byClass, Remainders remainders) {
         this.byClass = byClass;
         this.remainders = remainders;
+        this.registrations = new NamedHistories(byClass, this::isRegistered);
+    }
+
+    @Override
+    public Registrations registrations() {
+        return registrations;
+    }
+
+    @Override
+    public List<Class<?>> subclassesOf(Class<?> type) {
+        return byClass.values().stream()
+                .filter(known -> !(known instanceof OwnClass) && type.isAssignableFrom(known.type()))
+                .sorted(Comparator.comparingInt(KnownClass::id))
+                .<Class<?>>map(KnownClass::type)
+                .toList();
     }
 
     @Override

@@ -4,6 +4,7 @@ package org.crdt4j.crdt;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.internal.Registrations;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,17 @@ public interface DeclaredChanges {
     /** Returns whether a class of the application is registered. */
     default boolean isRegistered(Class<?> type) {
         return false;
+    }
+
+    /** Returns these declarations for the values that are stored by name, such as the cases of a sealed type. */
+    @SuppressWarnings("exports") // only this library calls it
+    default Registrations registrations() {
+        return type -> false;
+    }
+
+    /** Returns the registered enums, records and plain classes that are a type or extend it, in the order of their ids. */
+    default List<Class<?>> subclassesOf(Class<?> type) {
+        return List.of();
     }
 
     /** Returns whether values of a class, or of one of its subclasses, can be stored. */

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.internal.RecordType;
-import org.crdt4j.internal.StorableTypes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +43,9 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
                         ? Kind.SET
                         : singleKindOf(ValueForm.rawClass(content), advice.owner()));
         FieldForm form = formOf(kind, kind == Kind.REGISTER || kind == Kind.DOCUMENT ? content : whole);
+        if (kind == Kind.REGISTER && merging.kind() == null) {
+            checkNoShrunkClass(form.form());
+        }
         if ((kind != Kind.DOCUMENT && kind != Kind.SET) || !(content instanceof TypeArgument)) {
             return form;
         }
@@ -64,15 +66,26 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
         return isNested ? Kind.DOCUMENT : Kind.REGISTER;
     }
 
-    /** Refuses a property of a data class whose values cannot be stored. That includes a nested data class that R8 has shrunk. */
+    /* A nested data class that R8 has shrunk looks like any other class, and its stored fields would be read as an absent register. Any other
+     * type that cannot be stored does no harm until a value of it is written, and that write is refused. */
+    private void checkNoShrunkClass(ValueForm form) {
+        boolean mayBeShrunk = !RecordType.isRecord(advice.owner())
+                && !(form.declared() instanceof TypeArgument)
+                && !form.type().isArray()
+                && !form.type().getName().startsWith("java.");
+        Optional<String> problem = mayBeShrunk ? form.typeProblem() : Optional.empty();
+        advice.check(problem.isEmpty(), "of a type that can be stored, but " + problem.orElse(""));
+    }
+
+    /** Logs a property of a data class that can be stored only while it is null or empty. */
     void checkStorable(FieldForm field) {
         MapForm entries = field.entries();
         if (entries != null) {
             checkStorable(entries.values());
         } else if (field.kind() != Kind.DOCUMENT && !RecordType.isRecord(advice.owner())) {
-            Optional<String> problem =
-                    StorableTypes.problemOf(TypeArgument.plain(field.form().declared()), changes::canStore);
-            advice.check(problem.isEmpty(), "of a type that can be stored, but " + problem.orElse(""));
+            field.form()
+                    .typeProblem()
+                    .ifPresent(problem -> advice.once("type", "has values that cannot be stored: " + problem));
         }
     }
 

@@ -89,12 +89,24 @@ record ValueForm(
                 component);
     }
 
+    /** Returns why some values of the declared type cannot be stored, if there are such values. */
+    Optional<String> typeProblem() {
+        return StorableTypes.problemOf(TypeArgument.plain(declared), changes::canStore);
+    }
+
     /** Refuses a stored form that could not be sent, or not be read as the declared type again. */
     void admit(Document document, Object stored) {
         try {
             document.admit(stored);
         } catch (IllegalArgumentException refusal) {
-            throw component == null ? refusal : StorableTypes.refusal(component, refusal);
+            throw component == null
+                    ? refusal
+                    : StorableTypes.refusal(
+                            component
+                                    + typeProblem()
+                                            .map(problem -> ", where " + problem)
+                                            .orElse(""),
+                            refusal);
         }
         /* A document without a codec does not know which classes will be registered. */
         String problem =
@@ -145,7 +157,7 @@ record ValueForm(
             return invalid.stored();
         }
         if (element == null) {
-            return conversion == null ? value : conversion.stored(value, changes::isRegistered);
+            return conversion == null ? value : conversion.stored(value, changes.registrations());
         }
         Collection<Object> stored = value instanceof Set ? new LinkedHashSet<>() : new ArrayList<>();
         ((Collection<?>) value).forEach(part -> stored.add(element.stored(part)));
@@ -165,7 +177,7 @@ record ValueForm(
 
     private Optional<Object> converted(Object stored) {
         try {
-            return Optional.of(conversion == null ? stored : conversion.shown(stored));
+            return Optional.of(conversion == null ? stored : conversion.shown(stored, changes.registrations()));
         } catch (Conversion.Unknown unknown) {
             return Optional.empty();
         } catch (Conversion.Invalid invalid) {

@@ -176,7 +176,7 @@ public final class CollectionConverter {
         return base == null
                 || base == Object.class
                 || Modifier.isAbstract(base.getModifiers())
-                || fieldsOf(type).stream()
+                || Contents.storedFieldsOf(type).stream()
                         .allMatch(field ->
                                 Contents.areSame(Contents.valueOf(field, value), Contents.valueOf(field, copy)));
     }
@@ -250,7 +250,7 @@ public final class CollectionConverter {
             if (RecordType.describes(value.getClass())) {
                 return withComponents(value, actual, step);
             }
-            for (Field field : fieldsOf(value.getClass())) {
+            for (Field field : Contents.storedFieldsOf(value.getClass())) {
                 Object part = field.get(value);
                 Object result = part == null ? null : step.apply(of(field, actual), part);
                 if (result != part) {
@@ -276,19 +276,5 @@ public final class CollectionConverter {
             isChanged |= values[index] != part;
         }
         return isChanged ? description.construct(values) : record;
-    }
-
-    private static List<Field> fieldsOf(Class<?> type) {
-        List<Field> fields = new ArrayList<>();
-        for (Class<?> each = type; each != null && !Reflection.isOfPlatform(each); each = each.getSuperclass()) {
-            for (Field field : each.getDeclaredFields()) {
-                if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
-                        && !field.isSynthetic()
-                        && Reflection.trySetAccessible(field)) {
-                    fields.add(field);
-                }
-            }
-        }
-        return fields;
     }
 }

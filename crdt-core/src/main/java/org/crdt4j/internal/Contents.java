@@ -232,6 +232,21 @@ public final class Contents {
         return readers.isEmpty() ? OPAQUE : new Parts(readers, areAll && each == Object.class, false);
     }
 
+    /** Returns the fields of a class of the application that hold its content, made accessible. */
+    public static List<Field> storedFieldsOf(Class<?> type) {
+        List<Field> fields = new ArrayList<>();
+        for (Class<?> each = type; each != null && !Reflection.isOfPlatform(each); each = each.getSuperclass()) {
+            for (Field field : each.getDeclaredFields()) {
+                if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+                        && !field.isSynthetic()
+                        && Reflection.trySetAccessible(field)) {
+                    fields.add(field);
+                }
+            }
+        }
+        return fields;
+    }
+
     static @Nullable Object valueOf(Field field, Object instance) {
         try {
             return field.get(instance);

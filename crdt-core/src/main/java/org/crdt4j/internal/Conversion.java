@@ -3,7 +3,6 @@ package org.crdt4j.internal;
 
 import java.lang.reflect.InvocationTargetException;
 import java.util.Objects;
-import java.util.function.Predicate;
 
 /** Converts between a value of a declared type and the classes in which it is stored; see {@link Conversions}. Thread-safe. */
 public interface Conversion {
@@ -29,9 +28,9 @@ public interface Conversion {
     /**
      * Returns the stored form of a value. A value of another class than the declared one is returned as it is.
      *
-     * @param isRegistered says which classes the codec has. These keep the form that the application has given them
+     * @param classes the classes that the codec has. As a rule these keep the form that the application has given them
      */
-    Object stored(Object value, Predicate<Class<?>> isRegistered);
+    Object stored(Object value, Registrations classes);
 
     /**
      * Returns the value for a stored form. Anything else is returned as it is, such as an instance of a registered class.
@@ -39,7 +38,7 @@ public interface Conversion {
      * @throws Unknown if this version cannot show it
      * @throws Invalid if its class refuses it
      */
-    Object shown(Object stored);
+    Object shown(Object stored, Registrations classes);
 
     /** Returns the class of the stored form if that is a single value of the JDK, and otherwise {@code Object}. */
     default Class<?> storedClass() {

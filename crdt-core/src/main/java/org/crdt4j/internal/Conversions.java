@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,13 +53,13 @@ public final class Conversions {
             @Nullable Conversion keys, @Nullable Conversion values) implements Conversion {
 
         @Override
-        public Object stored(Object value, Predicate<Class<?>> isRegistered) {
-            return converted(value, (conversion, part) -> conversion.stored(part, isRegistered));
+        public Object stored(Object value, Registrations classes) {
+            return converted(value, (conversion, part) -> conversion.stored(part, classes));
         }
 
         @Override
-        public Object shown(Object stored) {
-            return converted(stored, Conversion::shown);
+        public Object shown(Object stored, Registrations classes) {
+            return converted(stored, (conversion, part) -> conversion.shown(part, classes));
         }
 
         private Object converted(Object container, BiFunction<Conversion, Object, Object> direction) {
@@ -77,14 +76,14 @@ public final class Conversions {
     private record Unwrapping(Class<?> type, InlineClasses inline, Conversion content) implements Conversion {
 
         @Override
-        public Object stored(Object value, Predicate<Class<?>> isRegistered) {
-            boolean isConverted = type.isInstance(value) && !isRegistered.test(type);
-            return isConverted ? content.stored(inline.unwrap().apply(value), isRegistered) : value;
+        public Object stored(Object value, Registrations classes) {
+            boolean isConverted = type.isInstance(value) && !classes.isRegistered(type);
+            return isConverted ? content.stored(inline.unwrap().apply(value), classes) : value;
         }
 
         @Override
-        public Object shown(Object stored) {
-            Object unwrapped = type.isInstance(stored) ? null : content.shown(stored);
+        public Object shown(Object stored, Registrations classes) {
+            Object unwrapped = type.isInstance(stored) ? null : content.shown(stored, classes);
             try {
                 return unwrapped == null ? stored : inline.wrap().apply(unwrapped);
             } catch (IllegalArgumentException otherClass) {

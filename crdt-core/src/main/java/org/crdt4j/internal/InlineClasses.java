@@ -33,7 +33,7 @@ public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOper
     };
 
     /** Returns the conversion for a type without wildcards, or null if it needs none. */
-    static @Nullable InlineClasses in(Type declared) {
+    public static @Nullable InlineClasses in(Type declared) {
         Class<?> type = GenericType.classOf(declared);
         if (declared instanceof ParameterizedType && Wrappers.isCollection(KotlinValues.plainCollectionOf(type))) {
             return inCollection(type, GenericType.argumentsOf(declared));

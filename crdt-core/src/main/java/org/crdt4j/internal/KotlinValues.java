@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +30,12 @@ final class KotlinValues {
             implements Conversion {
 
         @Override
-        public Object stored(Object value, Predicate<Class<?>> isRegistered) {
-            return declared.isInstance(value) && !isRegistered.test(declared) ? there.apply(value) : value;
+        public Object stored(Object value, Registrations classes) {
+            return declared.isInstance(value) && !classes.isRegistered(declared) ? there.apply(value) : value;
         }
 
         @Override
-        public Object shown(Object stored) {
+        public Object shown(Object stored, Registrations classes) {
             return storedClass.isInstance(stored) ? back.apply(stored) : stored;
         }
     }

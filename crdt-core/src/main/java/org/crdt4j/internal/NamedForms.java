@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A record is a map from the names of its components to their values, and an enum constant is its name. A case of a sealed type is a map
  * with one entry, from the name of its class to its form; a case without components is only that name.
+ *
+ * <p>A registered class keeps its registered form, unless its history declares a change. Declaring one needs a registration, which the
+ * earlier version of the application lacks, so such a class is still stored by name. A renamed component is written under all its names,
+ * since release 0.5.0 looks only for the present one.
  */
 final class NamedForms {
 
@@ -73,6 +76,14 @@ final class NamedForms {
                 .toList();
     }
 
+    private static boolean keepsRegisteredForm(Class<?> type, Registrations classes) {
+        return classes.isRegistered(type) && classes.historyOf(type) == null;
+    }
+
+    private static NamedHistory historyOf(Class<?> type, Registrations classes) {
+        return Objects.requireNonNullElse(classes.historyOf(type), NamedHistory.UNCHANGED);
+    }
+
     /* The conversions of the parts are found on first use, since a type may contain itself. */
     private static final class OfSealed implements Conversion {
 
@@ -100,33 +111,42 @@ final class NamedForms {
         }
 
         @Override
-        public Object stored(Object value, Predicate<Class<?>> isRegistered) {
+        public Object stored(Object value, Registrations classes) {
             Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
             String name = SealedTypes.nameOf(type);
-            List<Case> cases = isRegistered.test(type) ? List.of() : named(name);
+            boolean isNumbered =
+                    keepsRegisteredForm(type, classes) || (classes.isRegistered(type) && isRegisteredAsAWhole(classes));
+            List<Case> cases = isNumbered ? List.of() : named(name);
             if (cases.size() != 1 || cases.get(0).type != type) {
                 return value; // the codec has it, or refuses it
             }
-            Object content = cases.get(0).content.stored(value, isRegistered);
+            Object content = cases.get(0).content.stored(value, classes);
             return content.equals(Map.of()) ? name : Map.of(name, content);
         }
 
+        /* Releases up to 0.4.0, and Java on Android, read no names, so their applications register every case, also the unchanged ones. */
+        private boolean isRegisteredAsAWhole(Registrations classes) {
+            Set<Class<?>> all = SealedTypes.casesOf(declared).keySet();
+            return all.stream().allMatch(classes::isRegistered)
+                    && all.stream().anyMatch(type -> classes.historyOf(type) == null);
+        }
+
         @Override
-        public Object shown(Object stored) {
+        public Object shown(Object stored, Registrations classes) {
             Class<?> type = GenericType.classOf(declared);
             if (stored instanceof String name) {
-                return shown(name, Map.of());
+                return shown(name, Map.of(), classes);
             }
             if (!type.isInstance(stored) && stored instanceof Map<?, ?> map && map.size() == 1) {
                 Map.Entry<?, ?> only = map.entrySet().iterator().next();
-                return shown(only.getKey(), Objects.requireNonNullElse(only.getValue(), Map.of()));
+                return shown(only.getKey(), Objects.requireNonNullElse(only.getValue(), Map.of()), classes);
             }
             return stored;
         }
 
-        private Object shown(Object name, Object content) {
+        private Object shown(Object name, Object content, Registrations classes) {
             List<Case> cases = named(name);
-            Object value = cases.size() == 1 ? cases.get(0).content.shown(content) : null;
+            Object value = cases.size() == 1 ? cases.get(0).content.shown(content, classes) : null;
             if (value == null || !cases.get(0).type.isInstance(value)) {
                 throw new Unknown(GenericType.classOf(declared));
             }
@@ -155,12 +175,14 @@ final class NamedForms {
         }
 
         @Override
-        public Object stored(Object value, Predicate<Class<?>> isRegistered) {
-            if (!type.isInstance(value) || isRegistered.test(type)) {
+        public Object stored(Object value, Registrations classes) {
+            if (!type.isInstance(value) || keepsRegisteredForm(type, classes)) {
                 return value;
             }
             List<RecordPart> parts = RecordType.of(type).parts();
+            NamedHistory history = historyOf(type, classes);
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            history.standIns().forEach((name, standIn) -> fields.put(name, storedStandIn(standIn, classes)));
             for (int index = 0; index < parts.size(); index++) {
                 RecordPart part = parts.get(index);
                 Object held = part.valueIn(value);
@@ -168,9 +190,8 @@ final class NamedForms {
                         ? optional.orElse(null)
                         : held;
                 try {
-                    fields.put(
-                            part.name(),
-                            content == null ? null : component(index).stored(content, isRegistered));
+                    Object field = content == null ? null : component(index).stored(content, classes);
+                    history.namesOf(part.name()).forEach(name -> fields.put(name, field));
                 } catch (IllegalArgumentException refusal) {
                     throw StorableTypes.refusal(type.getName() + "." + part.name(), refusal);
                 }
@@ -178,21 +199,40 @@ final class NamedForms {
             return Collections.unmodifiableMap(fields);
         }
 
+        /* The type of a removed component is not known. The class of its stand-in may be registered only for the sake of the history. */
+        private static @Nullable Object storedStandIn(@Nullable Object standIn, Registrations classes) {
+            Object content = standIn instanceof Optional<?> optional ? optional.orElse(null) : standIn;
+            if (content instanceof Enum<?> constant) {
+                return historyOf(constant.getDeclaringClass(), classes)
+                        .namesOf(constant.name())
+                        .get(0);
+            }
+            return content;
+        }
+
         @Override
-        public Object shown(Object stored) {
+        public Object shown(Object stored, Registrations classes) {
             if (type.isInstance(stored) || !(stored instanceof Map<?, ?> fields)) {
                 return stored;
             }
             RecordType description = RecordType.of(type);
             List<@Nullable Object> values = new ArrayList<>();
             BitSet defaults = new BitSet();
+            NamedHistory history = historyOf(type, classes);
             for (RecordPart part : description.parts()) {
                 int index = values.size();
-                Object field = fields.get(part.name());
-                defaults.set(index, part.hasDefault() && !fields.containsKey(part.name()));
+                Optional<String> name = history.namesOf(part.name()).stream()
+                        .filter(fields::containsKey)
+                        .findFirst();
+                if (name.isEmpty() && history.defaults().containsKey(part.name())) {
+                    values.add(history.defaults().get(part.name()));
+                    continue;
+                }
+                Object field = name.isEmpty() ? null : fields.get(name.get());
+                defaults.set(index, part.hasDefault() && name.isEmpty());
                 Object value = field == null
                         ? Wrappers.zeroOf(part.type())
-                        : component(index).shown(field);
+                        : component(index).shown(field, classes);
                 if (value == null && part.excludesNull() && !defaults.get(index)) {
                     throw new Unknown(type);
                 }
@@ -212,19 +252,19 @@ final class NamedForms {
     private record OfSingle(CollectionConverter collections, Class<?> type) implements Conversion {
 
         @Override
-        public Object stored(Object value, Predicate<Class<?>> isRegistered) {
-            String problem = collections.problemOf(value, isRegistered);
+        public Object stored(Object value, Registrations classes) {
+            String problem = collections.problemOf(value, classes::isRegistered);
             if (problem != null) {
                 throw new IllegalArgumentException(problem);
             }
-            return type.isEnum() && value instanceof Enum<?> constant && !isRegistered.test(type)
-                    ? constant.name()
+            return type.isEnum() && value instanceof Enum<?> constant && !keepsRegisteredForm(type, classes)
+                    ? historyOf(type, classes).namesOf(constant.name()).get(0)
                     : value;
         }
 
         @Override
-        public Object shown(Object stored) {
-            Object value = collections.convert(type.isInstance(stored) ? stored : converted(stored));
+        public Object shown(Object stored, Registrations classes) {
+            Object value = collections.convert(type.isInstance(stored) ? stored : converted(stored, classes));
             if (!type.isInstance(value)) {
                 throw new Unknown(type);
             }
@@ -232,10 +272,12 @@ final class NamedForms {
         }
 
         /* Integer types are interchangeable as long as the value fits. */
-        private Object converted(Object stored) {
+        private Object converted(Object stored, Registrations classes) {
             if (type.isEnum()) {
+                NamedHistory history = historyOf(type, classes);
                 return Arrays.stream(Shrinking.constantsOf(type))
-                        .filter(constant -> ((Enum<?>) constant).name().equals(stored))
+                        .filter(constant ->
+                                history.namesOf(((Enum<?>) constant).name()).contains(stored))
                         .findAny()
                         .orElse(stored);
             }

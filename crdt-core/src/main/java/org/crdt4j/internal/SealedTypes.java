@@ -12,7 +12,7 @@ import org.crdt4j.platform.PerClass;
 import org.crdt4j.platform.Reflection;
 
 /** Finds the cases of the sealed types of Kotlin and of Java. Android has no record of the latter. */
-final class SealedTypes {
+public final class SealedTypes {
 
     private static final PerClass<List<Class<?>>> CASES = new PerClass<>() {
         @Override
@@ -25,7 +25,8 @@ final class SealedTypes {
 
     private SealedTypes() {}
 
-    static boolean isSealed(Class<?> type) {
+    /** Returns whether a class is abstract and has a known list of cases. */
+    public static boolean isSealed(Class<?> type) {
         return !CASES.get(type).isEmpty();
     }
 
@@ -40,7 +41,7 @@ final class SealedTypes {
     }
 
     /** Returns the cases that are not sealed themselves, with the type arguments that they share with the sealed type. */
-    static Map<Class<?>, Type> casesOf(Type sealed) {
+    public static Map<Class<?>, Type> casesOf(Type sealed) {
         Map<Class<?>, Type> cases = new LinkedHashMap<>();
         for (Class<?> direct : CASES.get(GenericType.classOf(sealed))) {
             Type declared = withArguments(direct, sealed);

@@ -422,9 +422,7 @@ class TypesTest {
 
     @Test
     fun anUnsupportedTypeIsRefusedAtFirstUse_withItsProperty() {
-        val empty = listOf(
-            WithFile(), WithRegex(), WithFunction(), WithWholeItems(), WithOrdinaryCase(), WithTwoOfOneName(), WithSpecificList(), WithSealedKey(),
-        )
+        val empty = listOf(WithFunction(), WithOrdinaryCase(), WithTwoOfOneName(), WithSealedKey())
         for (value in empty) {
             val message = assertThrows<IllegalArgumentException>("$value") { dublin.doc.write(value) }.message!!
             assertTrue("${value.javaClass.name}.wanted" in message, message)
@@ -432,10 +430,30 @@ class TypesTest {
         }
     }
 
+    @Test
+    fun anUnsupportedTypeThatRelease040Accepted_isRefusedOnlyWithAValue() {
+        val emptyAndFilled = listOf(
+            WithFile() to WithFile(File("a")),
+            WithRegex() to WithRegex(listOf(Regex("a"))),
+            WithWholeItems() to WithWholeItems(setOf(Address("Cork"))),
+            WithSpecificList() to WithSpecificList(arrayListOf(id)),
+        )
+        for ((empty, filled) in emptyAndFilled) {
+            val document = replica().doc
+            document.write(empty)
+            val message = assertThrows<IllegalArgumentException>("$filled") { document.write(filled) }.message!!
+            assertTrue("${filled.javaClass.name}.wanted" in message, message)
+            assertEquals(empty, document.find(empty::class))
+        }
+    }
+
+    data class Forest(val tree: Tree<Positive>, val lanes: IntRange, val letters: Set<CharRange>, val best: Pair<Key, Duration>?)
+
     data class Training(val start: Instant, @MergeById("id") val laps: PersistentList<Lap>, @MergeByKey val best: Map<Duration, Uuid>)
 
     @Test
     fun theLawsKnowTheseTypes() {
         RecordLaws.of(Training::class.java).check()
+        repeat(100) { RecordLaws.of(Forest::class.java).check(it.toLong()) }
     }
 }

@@ -132,9 +132,7 @@ record CollectionShape(
                     ? Collections.unmodifiableSet(new LinkedHashSet<>(entries.values()))
                     : List.copyOf(entries.values());
         }
-        Class<?> type = Shapes.classOf(declared);
-        return type.isInstance(collection)
-                ? collection
-                : CollectionConverter.of(declared).convert(collection);
+
+        return CollectionConverter.of(declared).convert(collection);
     }
 }

@@ -12,7 +12,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.MergeAs;
-import org.crdt4j.document.PlainValues;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.replica.Replica;
 import org.jspecify.annotations.Nullable;
@@ -72,13 +71,13 @@ record RecordCase(Object start, List<RecordEdit> edits) {
     }
 
     private @Nullable Object find(Replica replica) {
-        return PlainValues.of(
+        return Shape.contentOf(
                 replica.document("record").read((Document document) -> document.findAny(start.getClass())));
     }
 
     private void checkRead(Replica replica, Object written) {
         Object found = find(replica);
-        if (!Objects.equals(PlainValues.of(written), found)) {
+        if (!Objects.equals(Shape.contentOf(written), found)) {
             throw new LawViolation(
                     "ReadsAsWritten", "a record comes back as it was written", Shape.textOf(written), found);
         }
@@ -96,7 +95,7 @@ record RecordCase(Object start, List<RecordEdit> edits) {
         boolean areIndependent = edits.size() < 2 || edits.get(0).isIndependentOf(edits.get(1));
         Object found;
         try {
-            found = PlainValues.of(
+            found = Shape.contentOf(
                     replica.document("record").read((Document document) -> document.readAny(start.getClass())));
         } catch (IllegalStateException refusal) {
             throw refused(refusal.getMessage() + " (" + refusal.getCause() + ")");
@@ -149,7 +148,7 @@ record RecordCase(Object start, List<RecordEdit> edits) {
         } catch (RecordEdit.Unfit unfit) {
             return Optional.empty();
         }
-        return Optional.ofNullable(PlainValues.of(record));
+        return Optional.ofNullable(Shape.contentOf(record));
     }
 
     List<String> transcript() {

@@ -63,7 +63,10 @@ public final class RecordLaws {
 
     /** Returns this check with the codec of the application, which has its registered classes and their histories. */
     public RecordLaws codec(Codec newCodec) {
-        return new RecordLaws(type, Objects.requireNonNull(newCodec, "codec"), shapes);
+        return new RecordLaws(
+                type,
+                Objects.requireNonNull(newCodec, "codec"),
+                new Shapes(shapes.supplied(), newCodec.declaredChanges()));
     }
 
     /**
@@ -93,7 +96,7 @@ public final class RecordLaws {
     private RecordLaws with(List<?> key, Function<Random, ? extends @Nullable Object> values) {
         Map<List<?>, Function<Random, ? extends @Nullable Object>> all = new HashMap<>(shapes.supplied());
         all.put(key, Objects.requireNonNull(values, "values"));
-        return new RecordLaws(type, codec, new Shapes(all));
+        return new RecordLaws(type, codec, new Shapes(all, shapes.classes()));
     }
 
     /**

@@ -5,15 +5,23 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.crdt4j.document.PlainValues;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.internal.SealedTypes;
 import org.crdt4j.testkit.RecordEdit.Effect;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +31,9 @@ interface Shape {
     /** Below this many collections and optional parts, all further ones are empty. That ends records which contain themselves. */
     int MAX_DEPTH = 4;
 
+    /** The number of random values that a constructor is offered. */
+    int ATTEMPTS = 500;
+
     @Nullable
     Object random(Random random, int depth);
 
@@ -31,7 +42,44 @@ interface Shape {
 
     /** Returns a text that shows all content of a value, whatever its {@code toString} and {@code equals} do. */
     static String textOf(@Nullable Object value) {
-        return value instanceof String text ? '"' + text + '"' : String.valueOf(PlainValues.of(value));
+        return value instanceof String text ? '"' + text + '"' : String.valueOf(contentOf(value));
+    }
+
+    /** Returns the content of a value as maps and lists. Unlike JSON, it tells the cases of a sealed type apart. */
+    static @Nullable Object contentOf(@Nullable Object value) {
+        if (value instanceof Optional<?> optional) {
+            return contentOf(optional.orElse(null));
+        }
+        if (value instanceof Map.Entry<?, ?> entry) {
+            return Arrays.asList(contentOf(entry.getKey()), contentOf(entry.getValue()));
+        }
+        if (value instanceof Map<?, ?> map) {
+            Map<String, @Nullable Object> entries = new TreeMap<>();
+            map.forEach((key, part) -> entries.put(String.valueOf(contentOf(key)), contentOf(part)));
+            return entries;
+        }
+        if (value instanceof Collection<?> all) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            (all instanceof Set ? all.stream().sorted(Comparator.comparing(Shape::textOf)) : all.stream())
+                    .forEach(element -> elements.add(contentOf(element)));
+            return elements;
+        }
+        if (value == null || !RecordType.describesWithObjects(value.getClass())) {
+            return PlainValues.of(value);
+        }
+        Class<?> type = value.getClass();
+        Map<String, @Nullable Object> parts = new LinkedHashMap<>();
+        RecordType.of(type).parts().forEach(part -> parts.put(part.name(), contentOf(part.valueIn(value))));
+        boolean isCase = Stream.concat(Stream.of(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                .anyMatch(SealedTypes::isSealed);
+        return isCase ? Map.of(type.getSimpleName(), parts) : parts;
+    }
+
+    static IllegalArgumentException refusalOfRandomValues(Class<?> type, @Nullable Throwable cause) {
+        return new IllegalArgumentException(
+                "the constructor of " + type.getName()
+                        + " refuses random values: supply valid ones with RecordLaws.values",
+                cause);
     }
 
     /** Makes random values. */
@@ -121,7 +169,6 @@ interface Shape {
             @Nullable String id,
             @Nullable Function<Random, ? extends @Nullable Object> supplied)
             implements Shape {
-        private static final int ATTEMPTS = 500;
 
         @Override
         public Object random(Random random, int depth) {
@@ -139,10 +186,7 @@ interface Shape {
                     refusal = unfit.getCause();
                 }
             }
-            throw new IllegalArgumentException(
-                    "the constructor of " + type.getName()
-                            + " refuses random values: supply valid ones with RecordLaws.values",
-                    refusal);
+            throw refusalOfRandomValues(type, refusal);
         }
 
         @Override

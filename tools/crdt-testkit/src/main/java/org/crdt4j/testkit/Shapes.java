@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.testkit;
 
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
@@ -17,26 +18,31 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MapKind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.document.OrElse;
+import org.crdt4j.internal.CollectionConverter;
 import org.crdt4j.internal.Conversion;
 import org.crdt4j.internal.Conversions;
 import org.crdt4j.internal.DurationBits;
 import org.crdt4j.internal.GenericType;
+import org.crdt4j.internal.InlineClasses;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.internal.SealedTypes;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the {@link Shape} of a type from its declaration alone, so that the laws do not share a mistake with the code that they check.
  *
  * @param supplied the values of the application, by a list of their class, or of a record and the name of a component
+ * @param classes the classes that the application has registered
  */
-record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplied) {
+record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplied, DeclaredChanges classes) {
 
     /** What the annotations of a component say about the innermost values of its maps, or about itself. */
     private record Declared(@Nullable Kind kind, @Nullable String id, boolean isPositive) {
@@ -46,11 +52,18 @@ record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplie
     /* Kotlin's own classes get the values of these. */
     private static final Set<Class<?>> KOTLIN_COUNTERPARTS = Set.of(Instant.class, Duration.class, UUID.class);
 
+    Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplied) {
+        this(supplied, DeclaredChanges.NONE);
+    }
+
     Shape of(Class<?> record) {
         return ofRecord(record, null);
     }
 
     static Class<?> classOf(Type type) {
+        if (type instanceof GenericArrayType array) {
+            return classOf(array.getGenericComponentType()).arrayType();
+        }
         Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
         return raw instanceof Class<?> known ? known : Object.class;
     }
@@ -128,16 +141,28 @@ record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplie
         Conversion conversion = given == null ? Conversions.of(type) : null;
         if (conversion != null && KOTLIN_COUNTERPARTS.contains(conversion.storedClass())) {
             Shape counterpart = ofType(conversion.storedClass(), Declared.NOTHING);
-            return new Shape.Single(random -> conversion.shown(Objects.requireNonNull(counterpart.random(random, 0))));
+            return new Shape.Single(
+                    random -> conversion.shown(Objects.requireNonNull(counterpart.random(random, 0)), any -> false));
         }
         Function<Random, ? extends @Nullable Object> values =
                 given != null ? given : SimpleValues.of(raw, declared.isPositive ? 1 : 0);
         if (values != null && !RecordType.describes(raw)) {
             return new Shape.Single(values::apply);
         }
+        InlineClasses inline = InlineClasses.in(type);
+        if (inline != null) {
+            return ValueShape.of(
+                    raw,
+                    List.of(ofType(inline.stored(), declared)),
+                    parts -> inline.wrap().apply(parts.get(0)));
+        }
+        if (conversion != null && conversion.storedClass() == List.class) { // a range of Kotlin
+            Shape end = ofPart(argumentOf(GenericType.asSupertype(type, Iterable.class), 0));
+            return ValueShape.of(raw, List.of(end, end), ends -> conversion.shown(ends, any -> false));
+        }
         if (Map.class.isAssignableFrom(raw)) {
-            return new CollectionShape(
-                    type, ofType(argumentOf(type, 0), Declared.NOTHING), ofType(argumentOf(type, 1), declared), null);
+            Type map = GenericType.asSupertype(type, Map.class);
+            return new CollectionShape(type, ofPart(argumentOf(map, 0)), ofType(argumentOf(map, 1), declared), null);
         }
         if (declared.kind == Kind.REGISTER) {
             return new Shape.Whole(ofType(type, Declared.NOTHING));
@@ -145,18 +170,45 @@ record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplie
         if (raw == Optional.class) {
             return new Shape.Absentable(ofType(argumentOf(type, 0), Declared.NOTHING), true);
         }
-        if (Collection.class.isAssignableFrom(raw)) {
+        if (Collection.class.isAssignableFrom(raw) || raw == Iterable.class) {
             return ofCollection(type, declared.id);
         }
-        if (!RecordType.describes(raw)) {
+        return RecordType.describesWithObjects(raw) ? ofRecord(type, null) : ofValue(type, raw);
+    }
+
+    private Shape ofPart(Type type) {
+        return ofType(type, Declared.NOTHING);
+    }
+
+    private Shape ofValue(Type type, Class<?> raw) {
+        if (raw.isArray()) {
+            Type element =
+                    type instanceof GenericArrayType array ? array.getGenericComponentType() : raw.getComponentType();
+            return ValueShape.ofArray(raw.getComponentType(), ofPart(element));
+        }
+        if (Map.Entry.class.isAssignableFrom(raw)) {
+            return ValueShape.of(
+                    raw,
+                    List.of(ofPart(argumentOf(type, 0)), ofPart(argumentOf(type, 1))),
+                    parts -> CollectionConverter.of(type).convert(Map.entry(parts.get(0), parts.get(1))));
+        }
+        List<? extends Type> cases = SealedTypes.isSealed(raw)
+                ? List.copyOf(SealedTypes.casesOf(type).values())
+                : classes.subclassesOf(raw);
+        if (cases.isEmpty()) {
             throw new IllegalArgumentException(
                     "there are no random values of " + raw.getName() + ": supply them with RecordLaws.values");
         }
-        return ofRecord(type, null);
+        return cases.contains(raw)
+                ? ValueShape.ofPlain(
+                        raw,
+                        field -> ofPart(resolved(
+                                field.getGenericType(), GenericType.asSupertype(type, field.getDeclaringClass()))))
+                : ValueShape.ofCases(raw, cases, this::ofPart);
     }
 
     private Shape ofCollection(Type type, @Nullable String id) {
-        Type element = argumentOf(type, 0);
+        Type element = argumentOf(GenericType.asSupertype(type, Iterable.class), 0);
         if (id == null) {
             return new CollectionShape(type, null, ofType(element, Declared.NOTHING), null);
         }

@@ -5,13 +5,33 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.net.URI;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.BitSet;
+import java.util.Currency;
+import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
+import org.crdt4j.document.MergeByKey;
 import org.junit.jupiter.api.Test;
 
 /** The laws find each kind of fault in a model, and show a small example of it. */
@@ -84,7 +104,77 @@ final class RecordLawsTest {
         assertEquals("NoSurprises", violationOf(RecordLaws.of(WholeSpan.class)).law());
     }
 
-    record Contact(String mail, URI page) {
+    sealed interface Formula {}
+
+    record Yes() implements Formula {}
+
+    record No() implements Formula {}
+
+    record Choice(Formula test, Formula then, Formula otherwise) implements Formula {}
+
+    enum Unset implements Formula {
+        LATER
+    }
+
+    record Sheet(
+            Formula total,
+            Optional<Formula> check,
+            Set<Formula> known,
+            @MergeByKey Map<String, Formula> cells) {}
+
+    record Negated(Formula formula) {
+        Negated {
+            formula = formula instanceof Yes ? new No() : new Yes();
+        }
+    }
+
+    @Test
+    void sealedTypes_needNoValues_andTheirCasesAreToldApart() {
+        holdOnSomeCases(RecordLaws.of(Sheet.class));
+        assertEquals("ReadsAsWritten", violationOf(RecordLaws.of(Negated.class)).law());
+    }
+
+    interface Route {}
+
+    static final class Stop implements Route {
+        int minutes;
+        Optional<Route> next = Optional.empty();
+    }
+
+    record Times(
+            OffsetTime time,
+            OffsetDateTime offset,
+            ZonedDateTime zoned,
+            ZoneId zone,
+            ZoneOffset shift,
+            Period period,
+            Year year,
+            YearMonth month,
+            MonthDay day) {}
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Known(
+            Times times,
+            URI page,
+            Locale locale,
+            Currency currency,
+            BitSet bits,
+            OptionalInt count,
+            OptionalLong size,
+            OptionalDouble ratio,
+            int[] numbers,
+            String[][] table,
+            Map.Entry<String, Set<Integer>> entry,
+            @MergeAs(Kind.REGISTER) Deque<String> steps,
+            Route route) {}
+
+    @Test
+    void classesThatTheCodecKnows_needNoValues() {
+        holdOnSomeCases(RecordLaws.of(Known.class)
+                .codec(Codec.builder().register(Stop.class, 100).build()));
+    }
+
+    record Contact(String mail, File page) {
         Contact {
             if (!mail.endsWith(".org")) {
                 throw new IllegalArgumentException("no address");
@@ -94,11 +184,14 @@ final class RecordLawsTest {
 
     @Test
     void restrictedValues_areAskedFor_andUsed() {
-        RecordLaws laws = RecordLaws.of(Contact.class);
+        RecordLaws laws = RecordLaws.of(Contact.class)
+                .codec(Codec.builder()
+                        .<File, String>register(File.class, 100, File::getPath, File::new)
+                        .build());
         assertTrue(assertThrows(IllegalArgumentException.class, laws::check)
                 .toString()
-                .contains("java.net.URI"));
-        RecordLaws withPages = laws.values(URI.class, random -> URI.create("page" + random.nextInt(3)));
+                .contains("java.io.File"));
+        RecordLaws withPages = laws.values(File.class, random -> new File("page" + random.nextInt(3)));
         assertTrue(assertThrows(IllegalArgumentException.class, withPages::check)
                 .toString()
                 .contains("refuses random values"));
