@@ -36,6 +36,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Replicas detect undeclared changes when they exchange digests: {@code Reaction.refusals()} names the class, and {@code
  * stats().refused()} counts an {@code IncompatibleTypeException}. Pushes over your own transport that precede the first digest pass
  * unchecked. So do the messages of {@code deltasSince}; use {@code checkedDeltasSince} instead.
+ *
+ * <p>A class that only one version has registered is no conflict. Classes that conflict have these effects:
+ *
+ * <ul>
+ * <li>Opening a storage, a store of spaces or Kafka topics throws, and the message shows the history to declare. Running processes are not
+ * affected. The store of a device is refused only if it has values of the class or work that was set aside, or if another program has it open.
+ * <li>A client is {@code OFFLINE} with the reason {@code CONFLICTING_CLASSES}. Its {@code confirm} and {@code synced} fail, and it keeps trying
+ * to connect. A node reports {@code REFUSED_DATA}. The receiver of {@code checkedDeltasSince} applies nothing.
+ * <li>An export, or a Kafka record of {@code CrdtSerdes}, is refused if it has values of the class. The deserializer throws a {@code
+ * SerializationException}.
+ * </ul>
+ *
+ * <p>To keep the other changes of a replica that ran a wrong version, remove the values of the class there and call {@code exportTo}. Then
+ * import the file into a corrected replica that has a new storage. On a device, open the store with the class that wrote it, and write the
+ * values to a new store. If the wrong version was the first to describe the data, call {@link Codec.Builder#ignoreStoredOrder}.
  */
 public final class ClassHistory {
 

@@ -38,8 +38,10 @@ import org.jspecify.annotations.Nullable;
  * UUIDs, URIs, currencies, locales, {@code BitSet}, the classes of {@code java.time}, and lists, sets, maps, map entries, optionals and
  * arrays of values. Arrays cannot be keys or elements, since an array equals only itself. Classes of the application are registered with a
  * number that must be the same at every replica and never change. Enums are stored by name. Records are stored component by component and
- * created with their constructor. Other classes are stored field by field (with Kryo; they need a constructor without parameters). Any
- * class can have a {@linkplain Builder#register(Class, int, Function, Function) codec of its own}. Decoded collections are immutable. Null
+ * created with their constructor. Other classes are stored field by field without their transient fields, and need a constructor
+ * without parameters. An object whose own code for Kryo or Java serialization writes content of such a field is refused. Any
+ * class can have a {@linkplain Builder#register(Class, int, Function, Function) codec of its own}. Decoded collections are immutable,
+ * unless a component or field declares a specific class. A collection that could not be created in that class again is refused. Null
  * is permitted in a list, in an array, as a value of a map and inside registered classes. A message never contains the name of a class.
  *
  * <p><b>Bytes</b> are deterministic: equal values have equal bytes, provided that equal application values have the same classes. The first

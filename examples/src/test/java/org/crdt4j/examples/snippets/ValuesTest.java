@@ -62,7 +62,6 @@ final class ValuesTest {
         System.out.println(dublin.map("customers").get(2)); // Optional[FirstCustomer[name=Bob, age=0, city=Vigo]]
     }
 
-    // snippet: values-document-history
     // released first: record Job(String site, State state), with the states OPEN and DONE
     enum State {
         OPEN,
@@ -78,7 +77,6 @@ final class ValuesTest {
             .register(Job.class, 100, JOB)
             .register(State.class, 101, EnumHistory.start().renamed("DONE", State.COMPLETED))
             .build();
-    // end
 
     @Test
     void document_keepsTheFirstNames() {
