@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
@@ -69,9 +70,14 @@ public interface Reissuable<S> {
         /** Returns this operation with other names in its ranges of dots. */
         O renamed(UnaryOperator<CausalContext> names);
 
-        /** Returns whether this has no meaning without an earlier operation that it does not name. */
-        default boolean needs(O earlier) {
-            return false;
+        /** Returns the keys, such as the ids of nodes, that this may have created. */
+        default List<?> createdKeys() {
+            return List.of();
+        }
+
+        /** Returns the keys without which this has no meaning. It does not name the operations that have created them. */
+        default List<?> neededKeys() {
+            return List.of();
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -35,11 +36,16 @@ public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOpe
     /** A move with a name may have added its node. */
     @Override
     @InternalApi
-    default boolean needs(TreeOperation<N, V> earlier) {
-        return earlier instanceof Move<N, V> addition
-                && addition.name.isPresent()
-                && (node().equals(addition.node)
-                        || (this instanceof Move<N, V> move && move.parent.equals(Optional.of(addition.node))));
+    default List<?> createdKeys() {
+        return this instanceof Move<N, V> move && move.name.isPresent() ? List.of(node()) : List.of();
+    }
+
+    @Override
+    @InternalApi
+    default List<?> neededKeys() {
+        return this instanceof Move<N, V> move && move.parent.isPresent()
+                ? List.of(node(), move.parent.get())
+                : List.of(node());
     }
 
     /**

@@ -5,9 +5,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
@@ -72,6 +75,29 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
 
     static <N, V> WireFormat<TreeState<N, V>> format() {
         return new Format<>();
+    }
+
+    /**
+     * Returns the state on which some operations show their effect without the earlier ones. It has each node that they need at the top, with
+     * no name. It is only for reading these operations alone.
+     *
+     * @param author an identity that has no operations
+     */
+    @InternalApi
+    public static <N, V> TreeState<N, V> outlineFor(List<TreeOperation<N, V>> operations, ReplicaId author) {
+        Set<N> placed = new HashSet<>();
+        List<LoggedOperation<N, V>> outline = new ArrayList<>();
+        for (TreeOperation<N, V> operation : operations) {
+            Optional<N> needed =
+                    operation instanceof TreeOperation.Move<N, V> move ? move.parent() : Optional.of(operation.node());
+            if (needed.isPresent() && placed.add(needed.get())) {
+                Stamp stamp = new Stamp(HybridTimestamp.ZERO, new Dot(author, outline.size() + 1L));
+                outline.add(new LoggedOperation<>(
+                        stamp, new TreeOperation.Move<>(needed.get(), Optional.empty(), Optional.empty())));
+            }
+            placed.add(operation.node());
+        }
+        return new TreeState<>(TruncationPoint.NONE, BaseTree.empty(), outline);
     }
 
     TruncationPoint truncation() {

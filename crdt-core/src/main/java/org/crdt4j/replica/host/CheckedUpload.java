@@ -19,6 +19,7 @@ import org.crdt4j.replica.upload.UploadCheck;
 import org.crdt4j.replica.upload.UploadDeltas;
 import org.crdt4j.replica.upload.Uploads;
 import org.crdt4j.replica.upload.ValueSizes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An upload that a replica can apply completely, with its decoded deltas. Used by one thread.
@@ -105,11 +106,25 @@ public final class CheckedUpload {
      * @param reissues whether the client issues its later entries again without a refused one
      */
     public UploadReview review(VersionVector confirmed, boolean reissues) {
+        return review(confirmed, new UploadReview.Sender(reissues, false, null), null);
+    }
+
+    /** Like the other form. It may repeat an outdated review, and then copies at once all that the rule has used in that one. */
+    public UploadReview review(VersionVector confirmed, UploadReview.Sender sender, @Nullable UploadReview previous) {
+        Review.Terms terms = new Review.Terms(confirmed, sender.takesRanges(), sender.linked());
         return host.atomically(() -> {
-            Review.Separation separation =
-                    reissues ? new ServerReplay(state, parts.lock(), parts.knownTypes()) : Review.Separation.NONE;
-            Review review =
-                    new Review(state, parts.lock(), parts.knownTypes(), pushes(), deltas, confirmed, separation);
+            Review.Separation separation = sender.reissues()
+                    ? new ServerReplay(state, parts.lock(), parts.knownTypes())
+                    : Review.Separation.NONE;
+            Review review = new Review(
+                    state,
+                    parts.lock(),
+                    parts.knownTypes(),
+                    pushes(),
+                    deltas,
+                    terms,
+                    separation,
+                    previous == null ? null : previous.review);
             return new UploadReview(host, this, review);
         });
     }

@@ -20,6 +20,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.parts.ObjectSource;
 import org.crdt4j.replica.upload.Review;
 import org.crdt4j.replica.upload.Trial;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows an upload to a rule of the application before a server applies it. The rule runs without the lock of the replica, on copies of the
@@ -31,9 +32,20 @@ public final class UploadReview {
     /** The most entries in the result of {@link #ask}. */
     public static final int MAX_REFUSALS = Review.MAX_REFUSALS;
 
+    /**
+     * What a client can do with a refusal.
+     *
+     * @param reissues whether it issues its later entries again without a refused one
+     * @param takesRanges whether one refusal may name all entries that have its reason
+     * @param linked null unless it has sent a state of which it can take back single objects; then the sets of objects that have to stay together
+     */
+    @InternalApi
+    public record Sender(
+            boolean reissues, boolean takesRanges, @Nullable List<List<String>> linked) {}
+
     private final ReplicaHost host;
     private final CheckedUpload upload;
-    private final Review review;
+    final Review review;
 
     UploadReview(ReplicaHost host, CheckedUpload upload, Review review) {
         this.host = host;
@@ -61,6 +73,11 @@ public final class UploadReview {
     /** Returns whether the replica still has what the rule has seen of it. */
     public boolean isCurrent() {
         return review.isCurrent();
+    }
+
+    /** Returns whether all that the rule has seen is the replica of one moment. */
+    public boolean isOfOneMoment() {
+        return review.isOfOneMoment();
     }
 
     /**
@@ -108,6 +125,11 @@ public final class UploadReview {
         /** Returns for each name of a changed object the names of the types that were changed under it. */
         public SortedMap<String, Set<String>> types() {
             return step.types();
+        }
+
+        /** Returns whether it shows the writes that have lost in the place of their winners. */
+        public boolean showsLosingWrites() {
+            return step.showsLosingWrites();
         }
 
         /** Returns whether it deletes a document, or the nested one at a path. The upload must have the changes as they were made. */

@@ -92,6 +92,9 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         final NavigableMap<Dot, OperationsEdit> makers = new TreeMap<>();
         final List<OperationsEdit> leftOut = new ArrayList<>();
 
+        /* the events of these edits, by the keys that they have created */
+        final Map<Object, List<Dot>> creators = new HashMap<>();
+
         /* the last edit that is left out and that all later ones need */
         @Nullable
         OperationsEdit barrier;
@@ -240,6 +243,16 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         @Override
         public void leaveOut(boolean isHeldBack) {
             generation.leftOut.add(this);
+            for (Logged<O> logged : log.operations()) {
+                if (logged.operation().operation() instanceof Reissuable.Operation<?> operation) {
+                    operation
+                            .createdKeys()
+                            .forEach(key -> generation
+                                    .creators
+                                    .computeIfAbsent(key, any -> new ArrayList<>())
+                                    .add(event));
+                }
+            }
             generation.absent.addAll(dots.snapshot());
             dots.snapshot()
                     .forEachInterval((author, first, last) -> generation.makers.put(new Dot(author, first), this));
@@ -318,11 +331,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         private O renamed(Tagged<O> tagged) {
             if (tagged.operation() instanceof Reissuable.Operation<?> known) {
                 Reissuable.Operation<O> operation = (Reissuable.Operation<O>) known;
-                generation.leftOut.stream()
-                        .filter(earlier -> earlier.log.operations().stream()
-                                .anyMatch(
-                                        each -> operation.needs(each.operation().operation())))
-                        .forEach(earlier -> needed.add(earlier.event));
+                operation.neededKeys().forEach(key -> needed.addAll(generation.creators.getOrDefault(key, List.of())));
                 /* What is held back has its new names by now, since no operation goes ahead of it. */
                 return operation.renamed(dots -> generation.names.of(
                         lane.purpose == Purpose.SEND ? dots.minus(generation.absent.snapshot()) : dots));

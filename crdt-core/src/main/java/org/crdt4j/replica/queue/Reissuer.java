@@ -98,16 +98,8 @@ public final class Reissuer<R> {
                 return Optional.empty();
             }
         }
-        Map<Verdict<R>, List<QueuedEntry<R>>> pieces = new LinkedHashMap<>();
-        for (QueuedEntry<R> entry : leftOut) {
-            if (entry.is(Outcome.SET_ASIDE)) {
-                pieces.computeIfAbsent(entry.verdict, any -> new ArrayList<>()).add(entry);
-            }
-            if (!entry.is(Outcome.HELD_BACK)) {
-                empty(entry);
-            }
-        }
-        List<Piece<R>> setAside = pieces.values().stream().map(this::setAside).toList();
+        leftOut.stream().filter(entry -> !entry.is(Outcome.HELD_BACK)).forEach(this::empty);
+        List<Piece<R>> setAside = pieces().stream().map(this::setAside).toList();
         List<Reduction<R>> reductions = new ArrayList<>();
         losses.forEach((loss, entries) -> reductions.add(new Reduction<>(
                 loss.needsOriginal ? setAside(entries) : piece(entries, List.of()), loss.rest, loss.removers)));
@@ -120,6 +112,27 @@ public final class Reissuer<R> {
                 moves,
                 reductions,
                 held.ended()));
+    }
+
+    /* Consecutive verdicts with one reason are one piece of work, so that typed characters are a text. An entry stays with the one that it needs. */
+    private List<List<QueuedEntry<R>>> pieces() {
+        List<List<QueuedEntry<R>>> pieces = new ArrayList<>();
+        Map<Verdict<R>, List<QueuedEntry<R>>> byVerdict = new HashMap<>();
+        Verdict<R> latest = null;
+        for (QueuedEntry<R> entry : leftOut) {
+            Verdict<R> verdict = Objects.requireNonNull(entry.verdict);
+            if (verdict.outcome != Outcome.SET_ASIDE) {
+                continue;
+            }
+            if (!byVerdict.containsKey(verdict) && (latest == null || !latest.reason.equals(verdict.reason))) {
+                pieces.add(new ArrayList<>());
+                latest = verdict;
+            }
+            byVerdict
+                    .computeIfAbsent(verdict, any -> pieces.get(pieces.size() - 1))
+                    .add(entry);
+        }
+        return pieces;
     }
 
     private void take(QueuedEntry<R> entry) {

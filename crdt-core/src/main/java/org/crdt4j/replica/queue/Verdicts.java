@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class Verdicts<R> {
         DISCARDED
     }
 
-    /** One verdict. The entries that are set aside by the same instance become one piece of work. */
+    /** One verdict. The entries that are set aside by the same instance are in one piece of work. */
     static final class Verdict<R> {
 
         final Outcome outcome;
@@ -47,6 +48,9 @@ public final class Verdicts<R> {
     }
 
     private final Map<CausalContext, Verdict<R>> byEvents = new LinkedHashMap<>();
+
+    /* There may be one of these for each entry, so they are found by its last event. */
+    private final Map<Dot, Verdict<R>> refused = new HashMap<>();
 
     /* the entries with a value that the server may be unable to take */
     final MutableCausalContext obstacles = new MutableCausalContext();
@@ -72,6 +76,12 @@ public final class Verdicts<R> {
     /** Sets the entries with some events aside, as one piece of work. */
     public void setAside(CausalContext events, R reason) {
         byEvents.merge(events, new Verdict<>(Outcome.SET_ASIDE, reason), Verdict::stronger);
+    }
+
+    /** Sets one entry aside. */
+    public void setAside(Entry entry, R reason) {
+        refused.put(
+                new Dot(entry.origin(), entry.events().max(entry.origin())), new Verdict<>(Outcome.SET_ASIDE, reason));
     }
 
     /** Holds back the entries with some events, because of their own values. */
@@ -136,7 +146,7 @@ public final class Verdicts<R> {
     /** Returns the verdict that names an entry itself, or null. */
     @Nullable
     Verdict<R> of(ReplicaId origin, long event) {
-        Verdict<R> verdict = null;
+        Verdict<R> verdict = refused.get(new Dot(origin, event));
         for (Map.Entry<CausalContext, Verdict<R>> named : byEvents.entrySet()) {
             if (named.getKey().covers(origin, event)) {
                 verdict = stronger(verdict, named.getValue());

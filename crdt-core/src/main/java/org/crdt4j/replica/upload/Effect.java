@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
@@ -69,15 +70,11 @@ final class Effect {
         return events.snapshot();
     }
 
-    /** Whether this overwrites or removes content of an earlier effect, or includes its amounts. */
-    boolean dependsOn(Effect earlier) {
-        for (Map.Entry<Key, ObjectDelta<?, ?, ?>> each : deltas.entrySet()) {
-            ObjectDelta<?, ?, ?> before = earlier.deltas.get(each.getKey());
-            if (before != null && each.getValue().dependsOn(before)) {
-                return true;
-            }
-        }
-        return false;
+    /** Returns the effect on some of its objects. The result has no pushes. */
+    Effect on(List<Key> objects) {
+        Map<Key, ObjectDelta<?, ?, ?>> kept = new LinkedHashMap<>();
+        objects.forEach(key -> kept.put(key, Objects.requireNonNull(deltas.get(key))));
+        return new Effect(List.of(), kept);
     }
 
     /** Returns the placeholders of the elements that this inserts into texts and lists. The result has no pushes. */

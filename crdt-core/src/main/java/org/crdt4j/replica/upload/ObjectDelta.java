@@ -2,7 +2,9 @@
 package org.crdt4j.replica.upload;
 
 import java.util.List;
+import java.util.Optional;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.MutableCausalContext;
@@ -15,9 +17,9 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.document.Field;
 import org.crdt4j.document.Kind;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.types.NestedStores;
 import org.crdt4j.set.GrowOnlySet;
-import org.jspecify.annotations.Nullable;
 
 /** A decoded delta, with the name and the type of its object. Immutable. */
 final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
@@ -25,9 +27,6 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
     final String name;
     final CrdtType<T, D, C> type;
     final D delta;
-
-    /* computed on demand, by the one thread that uses this */
-    private @Nullable CausalContext contentDots;
 
     ObjectDelta(String name, CrdtType<T, D, C> type, D delta) {
         this.name = name;
@@ -114,24 +113,39 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return delta instanceof Causal<?> && delta.equals(placeholders().delta);
     }
 
+    /** Returns this delta with the removal of the concurrent writes to which its own have lost in an object; empty if there are none. */
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the store is that of this delta
+    Optional<ObjectDelta<T, D, C>> winningIn(ObjectEntry<?, ?, ?> joined) {
+        if (!(delta instanceof Causal<?> causal)) {
+            return Optional.empty();
+        }
+        CausalContext removed = LosingWrites.rivalsOf(causal.store(), (DotStore<?>) joined.content());
+        return removed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(with(new Causal(causal.store(), causal.context().join(removed))));
+    }
+
     /**
-     * Whether this overwrites or removes content of an earlier delta. It then lacks the removal of what that delta has overwritten, or includes
-     * its amount. A delta without dots builds on all earlier ones of its author, except in a set that only grows.
+     * Whether this overwrites or removes the {@linkplain #contentDots content} of earlier deltas. It then lacks the removal of what those have
+     * overwritten, or includes their amounts. A delta without dots builds on all earlier ones of its author, except in a set that only grows.
      */
-    boolean dependsOn(ObjectDelta<?, ?, ?> earlier) {
+    boolean dependsOn(DotCover earlier) {
         if (delta instanceof Causal<?> causal) {
-            return !causal.context().minus(earlier.contentDots()).equals(causal.context());
+            boolean[] isFound = {false};
+            causal.context()
+                    .forEachInterval((origin, first, last) -> isFound[0] |=
+                            earlier.covers(origin, first) || earlier.alikeUntil(origin, first, last) < last);
+            return isFound[0];
         }
         return !type.name().equals(GrowOnlySet.type().name());
     }
 
-    /* Each change below a key replaces the dot that keeps the key present. That dot is left out, or no two fields would be independent. */
-    private CausalContext contentDots() {
-        if (contentDots == null) {
-            MutableCausalContext dots = new MutableCausalContext();
-            NestedStores.forEachLeaf(((Causal<?>) delta).store(), leaf -> dots.addAll(CausalContext.of(leaf)));
-            contentDots = dots.snapshot();
+    /** Returns the dots of the values that this writes. The dots that keep keys present are left out, or no two fields would be independent. */
+    CausalContext contentDots() {
+        MutableCausalContext dots = new MutableCausalContext();
+        if (delta instanceof Causal<?> causal) {
+            NestedStores.forEachLeaf(causal.store(), leaf -> dots.addAll(CausalContext.of(leaf)));
         }
-        return contentDots;
+        return dots.snapshot();
     }
 }

@@ -2,6 +2,7 @@
 package org.crdt4j.replica.upload;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -25,12 +26,14 @@ import org.crdt4j.op.OperationLog;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.types.NestedStores;
 import org.crdt4j.sequence.SequenceStore;
+import org.crdt4j.tree.TreeState;
 
 /**
  * Makes the delta of one object show what its author has done, when it is applied to an empty object.
  *
  * <p>The delta of a counter has the running total of its author, so the total before it has to be subtracted. An edited item of a list that
- * merges by id exists only through its addition, which the delta lacks, so the item gets an outline: its id and a position.
+ * merges by id exists only through its addition, which the delta lacks, so the item gets an outline: its id and a position. So does
+ * a node of a tree that is renamed or gets a child.
  */
 final class OwnPart {
 
@@ -98,7 +101,14 @@ final class OwnPart {
                         : predecessors(log));
     }
 
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the operations and the state are those of one tree
     private static <S extends Delta<S>> Object predecessors(OperationLog<?, S> log) {
+        if (log.base().state() instanceof TreeState) {
+            List operations = log.operations().stream()
+                    .map(each -> each.operation().operation())
+                    .toList();
+            return log.predecessors((S) TreeState.outlineFor(operations, Surroundings.COUNTS));
+        }
         return log.predecessors(log.base().state());
     }
 
@@ -134,13 +144,15 @@ final class OwnPart {
     /**
      * Combines one of the deltas of an object with what was found for them.
      *
+     * @param isFirst whether the others are applied after it
      * @param isLast whether the others are applied before it
      */
-    static ObjectDelta<?, ?, ?> readable(ObjectDelta<?, ?, ?> part, ObjectDelta<?, ?, ?> found, boolean isLast) {
+    static ObjectDelta<?, ?, ?> readable(
+            ObjectDelta<?, ?, ?> part, ObjectDelta<?, ?, ?> found, boolean isFirst, boolean isLast) {
         if (hasTotals(part.delta)) {
             return part.with(minus(part.delta, found.delta));
         }
-        return isLast || !(part.delta instanceof Causal<?>) ? part.join(found) : part;
+        return (part.delta instanceof Causal<?> ? isLast : isFirst) ? part.join(found) : part;
     }
 
     @SuppressWarnings("unchecked") // both belong to one counter

@@ -2,12 +2,13 @@
 package org.crdt4j.replica.upload;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.message.Message;
@@ -36,14 +37,32 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The review names A:3, and nothing is applied. The device sets A:3 aside, and uploads the rest again.
+ *
+ * <p>The pushes of a state are no transactions. So the rule is asked about each of its objects instead, together with those that a transaction
+ * has changed with it.
  */
 public final class Review {
 
     /** The most refusals of one review. The sender finds further ones with its next upload. */
-    public static final int MAX_REFUSALS = 256;
+    public static final int MAX_REFUSALS = 1 << 16;
 
-    /* Each attempt costs as much as all pushes of the group. */
-    private static final int MAX_CORRECTIONS = 64;
+    /* The reasons of one review have to fit into a frame. */
+    private static final int MAX_REASON_CHARACTERS = 1 << 19;
+
+    /* An object may be valid only after another one, and a state does not tell their order. Each pass asks about all that are still refused. */
+    private static final int MAX_PASSES = 8;
+
+    /**
+     * What is known of an upload and its sender.
+     *
+     * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
+     * @param namesAll whether a refusal names all events that have its reason. Otherwise it names one push, with those that depend on it
+     * @param linked null unless the upload is a state that may be divided; then the sets of objects that have to stay together
+     */
+    public record Terms(
+            VersionVector confirmed,
+            boolean namesAll,
+            @Nullable List<List<String>> linked) {}
 
     /** Returns the reason for refusing a step, or empty. */
     @FunctionalInterface
@@ -68,19 +87,14 @@ public final class Review {
      */
     public record Separated(Optional<Message.AnyPush> push, Runnable accept, Runnable refuse) {}
 
-    /* a refused push, with the later ones that depend on it and are not accepted */
-    private record Group(Effect effect, String reason, boolean mayBeCorrected) {}
-
     private final Codec codec;
     private final KnownTypes types;
     private final Separation separation;
     private final Trial trial;
     private final List<Message.AnyPush> broughtBack = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
-    private final List<Group> refused = new ArrayList<>();
-
-    /* the pushes in those groups that the rule refuses also when they are separated */
-    private final Map<CausalContext, String> refusedAlone = new LinkedHashMap<>();
+    private final Terms terms;
+    private final RefusedPushes refused;
 
     private @Nullable Effect whole;
     private Trial.@Nullable Step acceptedWhole;
@@ -90,7 +104,7 @@ public final class Review {
      *
      * @param checked the pushes that {@link UploadCheck} has accepted
      * @param deltas the deltas of that check
-     * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
+     * @param previous the outdated review of the same upload that this one repeats, if any
      */
     public Review(
             ReplicaState state,
@@ -98,15 +112,18 @@ public final class Review {
             KnownTypes types,
             List<Message.AnyPush> checked,
             UploadDeltas deltas,
-            VersionVector confirmed,
-            Separation separation) {
+            Terms terms,
+            Separation separation,
+            @Nullable Review previous) {
+        this.terms = terms;
+        refused = new RefusedPushes(terms.namesAll);
         this.types = types;
         this.separation = separation;
         codec = state.codec();
-        trial = new Trial(state, lock);
+        trial = new Trial(state, lock, previous == null ? null : previous.trial);
         List<Effect> earlier = new ArrayList<>();
         for (Message.AnyPush push : checked) {
-            (push.last() <= confirmed.get(push.origin()) ? earlier : effects).add(Effect.of(push, deltas::of));
+            (push.last() <= terms.confirmed.get(push.origin()) ? earlier : effects).add(Effect.of(push, deltas::of));
         }
         if (!earlier.isEmpty()) {
             Effect all = Effect.ofAll(earlier);
@@ -126,56 +143,100 @@ public final class Review {
         Optional<String> reason = reasonAgainst(all, step, judge);
         if (reason.isEmpty()) {
             acceptedWhole = step;
+            return Map.of();
+        } else if (terms.linked != null) {
+            return byReason(askAboutObjects(all, terms.linked, judge));
         } else if (effects.size() == 1) {
-            refused.add(new Group(all, reason.get(), false));
-        } else {
-            broughtBack.forEach(push -> separation.next(push).accept.run());
-            for (int index = 0;
-                    index < effects.size() && refused.size() + refusedAlone.size() < MAX_REFUSALS;
-                    index++) {
-                askAbout(effects.get(index), judge);
-            }
+            return Map.of(all.events(), reason.get());
         }
-        Map<CausalContext, String> reasons = new LinkedHashMap<>();
-        for (Group group : refused) {
-            CausalContext events = refusedAlone.keySet().stream().reduce(group.effect.events(), CausalContext::minus);
-            reasons.put(events, group.reason);
+        broughtBack.forEach(push -> separation.next(push).accept.run());
+        for (int index = 0; index < effects.size() && !refused.isFull(); index++) {
+            askAbout(effects.get(index), judge);
         }
-        reasons.putAll(refusedAlone);
-        return reasons;
+        return terms.namesAll ? byReason(refused.named()) : refused.named();
     }
 
-    /* What is left of withdrawn events is always taken, or their sender could never go on. */
+    private static Map<CausalContext, String> byReason(Map<CausalContext, String> refusals) {
+        Map<String, MutableCausalContext> events = new LinkedHashMap<>();
+        refusals.entrySet().stream()
+                .limit(MAX_REFUSALS)
+                .forEach(each -> events.computeIfAbsent(each.getValue(), any -> new MutableCausalContext())
+                        .addAll(each.getKey()));
+        Map<CausalContext, String> joined = new LinkedHashMap<>();
+        long characters = 0;
+        for (Map.Entry<String, MutableCausalContext> each : events.entrySet()) {
+            if (characters < MAX_REASON_CHARACTERS) {
+                joined.put(each.getValue().snapshot(), each.getKey());
+            }
+            characters += each.getKey().length();
+        }
+        return joined;
+    }
+
+    /* An event number belongs to one object, so the last events of its parts name that object. */
+    private Map<CausalContext, String> askAboutObjects(Effect state, List<List<String>> linked, Judge judge) {
+        LinkedObjects links = new LinkedObjects(linked);
+        Map<String, List<Effect.Key>> left = new LinkedHashMap<>();
+        state.deltas
+                .keySet()
+                .forEach(key -> left.computeIfAbsent(links.leaderOf(key.name()), any -> new ArrayList<>())
+                        .add(key));
+        Map<String, String> reasons = new HashMap<>();
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
+            reasons.clear();
+            left.forEach((leader, objects) ->
+                    keepIfAccepted(state.on(objects), judge).ifPresent(reason -> reasons.put(leader, reason)));
+            if (!left.keySet().retainAll(reasons.keySet())) {
+                break;
+            }
+        }
+        Map<CausalContext, String> named = new LinkedHashMap<>();
+        for (Message.AnyPush push : state.pushes) {
+            for (Message.Part part : push.parts()) {
+                String reason = reasons.get(links.leaderOf(part.row().name()));
+                if (reason != null) {
+                    named.put(CausalContext.of(push.origin(), part.last()), reason);
+                }
+            }
+        }
+        return named;
+    }
+
+    /*
+     * What is left of withdrawn events is always taken, or their sender could never go on. A write that loses stays in its object, and shows
+     * when the winner is removed, so the rule has to accept it too.
+     */
     private Optional<String> reasonAgainst(Effect effect, Trial.Step step, Judge judge) {
-        return step.reports().isEmpty() && effect.hasOnlyPlaceholders()
-                ? Optional.empty()
-                : judge.reasonAgainst(trial, step);
+        if (step.reports().isEmpty()
+                && (effect.hasOnlyPlaceholders() || step.types().isEmpty())) {
+            return Optional.empty();
+        }
+        Optional<String> reason = judge.reasonAgainst(trial, step);
+        return reason.isPresent()
+                ? reason
+                : trial.withWritesWinning(step).flatMap(winning -> judge.reasonAgainst(trial, winning));
     }
 
     private void askAbout(Effect push, Judge judge) {
         Separated separated = separation.next(push.pushes.get(0));
-        List<Group> needed =
-                refused.stream().filter(group -> push.dependsOn(group.effect)).toList();
-        boolean mayCorrect = needed.stream().allMatch(Group::mayBeCorrected);
-        Optional<String> reason =
-                mayCorrect ? keepIfAccepted(joined(needed, push), judge) : Optional.of(needed.get(0).reason);
+        List<RefusedPushes.Group> needed = refused.neededBy(push);
+        Optional<Effect> joined = RefusedPushes.joined(needed, push);
+        Optional<String> reason = joined.isPresent()
+                ? keepIfAccepted(joined.get(), judge)
+                : Optional.of(needed.get(0).reason());
         if (reason.isEmpty()) {
-            refused.removeAll(needed);
-            refusedAlone.keySet().removeIf(joined(needed, push).events()::covers);
+            refused.corrected(needed, joined.orElseThrow());
             separated.accept.run();
         } else if (!needed.isEmpty() && isAcceptedAlone(push, separated, judge)) {
-            /* A correction would now meet the separated push in the trial. */
-            refused.replaceAll(group -> needed.contains(group) ? new Group(group.effect, group.reason, false) : group);
+            needed.forEach(refused::close); // a correction would now meet the separated push in the trial
             separated.accept.run();
         } else {
-            refuse(needed, push, reason.get());
+            /* Its elements are then removed in the trial, and no correction could show them. */
+            Effect placeholders = push.placeholders();
+            trial.keep(trial.attempt(placeholders));
+            refused.add(needed, push, reason.get(), placeholders.deltas.isEmpty() ? joined.orElse(null) : null);
             separated.refuse.run();
         }
-    }
-
-    private static Effect joined(List<Group> groups, Effect push) {
-        return Effect.ofAll(Stream.concat(groups.stream().map(Group::effect), Stream.of(push))
-                .toList());
     }
 
     private Optional<String> keepIfAccepted(Effect effect, Judge judge) {
@@ -193,21 +254,13 @@ public final class Review {
         }
         Effect alone = Effect.of(separated.push.get(), row -> ObjectDelta.decode(row, types.find(row.type()), codec));
         Optional<String> reason = keepIfAccepted(alone, judge);
-        reason.ifPresent(why -> refusedAlone.put(push.events(), why));
+        reason.ifPresent(why -> refused.refusedAlone(push, why));
         return reason.isEmpty();
     }
 
-    private void refuse(List<Group> needed, Effect push, String reason) {
-        int place = needed.isEmpty() ? refused.size() : refused.indexOf(needed.get(0));
-        refused.removeAll(needed);
-        Effect effect = joined(needed, push);
-        Effect placeholders = push.placeholders();
-        trial.keep(trial.attempt(
-                placeholders)); // its elements are then removed in the trial, and no correction could show them
-        boolean mayBeCorrected = needed.stream().allMatch(Group::mayBeCorrected)
-                && placeholders.deltas.isEmpty()
-                && effect.pushes.size() < MAX_CORRECTIONS;
-        refused.add(place, new Group(effect, reason, mayBeCorrected));
+    /** Whether all that the rule has seen is the replica of one moment. */
+    public boolean isOfOneMoment() {
+        return trial.isOfOneMoment();
     }
 
     /** Whether the replica still has what the rule has seen of it. */

@@ -41,6 +41,7 @@ public final class Surroundings {
     private final KnownTypes types;
     private final List<byte[]> messages;
     private final MutableCausalContext events = new MutableCausalContext();
+    private final Map<Effect.Key, Message.Part> firstParts = new HashMap<>();
     private final Map<Effect.Key, Message.Part> lastParts = new HashMap<>();
     private final List<List<Message.AnyPush>> pushes = new ArrayList<>();
     private final Map<Effect.Key, ObjectDelta<?, ?, ?>> deltas;
@@ -54,6 +55,7 @@ public final class Surroundings {
         List<Message.AnyPush> all = pushes.stream().flatMap(List::stream).toList();
         for (Message.AnyPush push : all) {
             events.addInterval(push.origin(), push.first(), push.last());
+            push.parts().forEach(part -> firstParts.putIfAbsent(Effect.Key.of(part.row()), part));
             push.parts().forEach(part -> lastParts.put(Effect.Key.of(part.row()), part));
         }
         deltas = joined(all);
@@ -224,6 +226,7 @@ public final class Surroundings {
         return new Message.Part(
                 part.previous(),
                 part.last(),
-                OwnPart.readable(delta, around, isLast).encode(codec));
+                OwnPart.readable(delta, around, part.equals(firstParts.get(key)), isLast)
+                        .encode(codec));
     }
 }

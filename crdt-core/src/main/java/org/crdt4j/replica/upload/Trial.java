@@ -4,10 +4,12 @@ package org.crdt4j.replica.upload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies changes to copies of a replica's objects, and leaves the replica as it is. An object is copied when it is first used, so the cost
- * follows the change. Thread-safe: each method takes the replica's lock for a moment, and the copies can be read without it.
+ * follows the change. The replica may change between two copies, so a repeated trial begins with copies of all that the one before it has used.
+ * Thread-safe: each method takes the replica's lock for a moment, and the copies can be read without it.
  */
 public final class Trial {
 
@@ -45,9 +48,11 @@ public final class Trial {
 
     /* The lock guards these. The clocks are those of the replica's objects when a name was first used. */
     private final Map<String, Map<String, CausalContext>> clocks = new HashMap<>();
-    private final Map<Effect.Key, ObjectEntry<?, ?, ?>> unchanged = new HashMap<>();
+    private final Map<Effect.Key, Optional<ObjectEntry<?, ?, ?>>> unchanged = new HashMap<>();
     private final Map<Effect.Key, ObjectEntry<?, ?, ?>> changed = new HashMap<>();
-    private boolean hasListedNames;
+    private final Set<Effect.Key> used = new HashSet<>();
+    private final Map<String, List<Effect.Key>> listed = new HashMap<>();
+    private boolean isOfOneMoment = true;
 
     /** The objects that an effect has changed, and their reports. */
     public static final class Step {
@@ -56,9 +61,18 @@ public final class Trial {
         private final List<Runnable> returnsOfCopies = new ArrayList<>(0);
 
         private final Effect effect;
+        private final VersionVector reached;
+        private final boolean showsLosingWrites;
 
-        private Step(Effect effect) {
+        private Step(Effect effect, VersionVector reached, boolean showsLosingWrites) {
+            this.showsLosingWrites = showsLosingWrites;
+            this.reached = reached;
             this.effect = effect;
+        }
+
+        /** Whether it shows the writes that have lost in the place of their winners. */
+        public boolean showsLosingWrites() {
+            return showsLosingWrites;
         }
 
         /** Whether the effect deletes a document, or the nested one at a path. It must consist of changes as they were made. */
@@ -88,37 +102,59 @@ public final class Trial {
     }
 
     /** Begins a trial. The caller holds the lock. */
-    Trial(ReplicaState live, ReplicaLock lock) {
+    Trial(ReplicaState live, ReplicaLock lock, @Nullable Trial previous) {
         this.live = live;
         this.lock = lock;
         version = live.version();
         surroundings = new ReplicaState(live.id(), live.settings());
+        if (previous != null) {
+            previous.used.forEach(this::original);
+            previous.listed.keySet().forEach(this::visible);
+        }
     }
 
     /** Applies an effect to new copies. It counts for later steps only if it is {@linkplain #keep kept}. */
     Step attempt(Effect effect) {
-        Step step = new Step(effect);
         VersionVector reached = effect.pushes.stream()
                 .reduce(version, (upTo, push) -> upTo.with(push.origin(), push.last()), VersionVector::join);
+        Step step = new Step(effect, reached, false);
         return lock.reading(() -> {
-            effect.deltas.forEach((key, delta) -> apply(key, delta, step, reached));
+            effect.deltas.forEach((key, delta) -> apply(key, delta, step));
             return step;
         });
     }
 
+    /** Returns a step as it would be if its writes were newer than all concurrent ones; empty if none of them has lost. It must not be kept. */
+    Optional<Step> withWritesWinning(Step actual) {
+        Step step = new Step(actual.effect, actual.reached, true);
+        return lock.reading(() -> {
+            actual.after.forEach((key, after) -> Objects.requireNonNull(actual.effect.deltas.get(key))
+                    .winningIn(after)
+                    .ifPresent(delta -> apply(key, delta, step)));
+            if (step.after.isEmpty()) {
+                return Optional.empty();
+            }
+            Set<String> repeated = step.types().keySet();
+            actual.reports.stream()
+                    .filter(report -> !repeated.contains(report.name()))
+                    .forEach(step.reports::add);
+            actual.after.forEach(step.after::putIfAbsent);
+            return Optional.of(step);
+        });
+    }
+
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void apply(
-            Effect.Key key, ObjectDelta<T, D, C> delta, Step step, VersionVector reached) {
-        ObjectEntry<?, ?, ?> before = changed.containsKey(key) ? changed.get(key) : inReplica(key);
+            Effect.Key key, ObjectDelta<T, D, C> delta, Step step) {
+        ObjectEntry<?, ?, ?> uncopied = changed.containsKey(key) || unchanged.containsKey(key) ? null : inReplica(key);
         ObjectEntry<T, D, C> after;
-        if (before == null) {
-            after = empty(delta.name, delta.type);
-        } else if (before.as(delta.type) instanceof DotlessEntry<T, D, C> dotless && !changed.containsKey(key)) {
+        if (uncopied != null && uncopied.as(delta.type) instanceof DotlessEntry<T, D, C> dotless) {
             after = dotless.borrowCopy(live.codec()); // a new copy would cost the whole object
             step.returnsOfCopies.add(() -> dotless.returnCopy(after));
         } else {
-            after = copy(before.as(delta.type));
+            ObjectEntry<?, ?, ?> before = find(key, null);
+            after = before == null ? empty(delta.name, delta.type) : copy(before.as(delta.type));
         }
-        after.crdt().observe(report -> step.reports.add(new ObjectChange<>(delta.name, report, false, reached)));
+        after.crdt().observe(report -> step.reports.add(new ObjectChange<>(delta.name, report, false, step.reached)));
         after.joinDelta(delta.delta);
         after.crdt().observe(null);
         step.after.put(key, after);
@@ -158,13 +194,28 @@ public final class Trial {
 
     private @Nullable ObjectEntry<?, ?, ?> find(Effect.Key key, @Nullable Step step) {
         ObjectEntry<?, ?, ?> found = step == null ? null : step.after.get(key);
-        found = found == null ? changed.getOrDefault(key, unchanged.get(key)) : found;
-        ObjectEntry<?, ?, ?> original = found == null ? inReplica(key) : null;
-        if (original != null) {
-            found = copy(original);
-            unchanged.put(key, found);
-        }
-        return found;
+        found = found == null ? changed.get(key) : found;
+        return found == null ? original(key) : found;
+    }
+
+    private @Nullable ObjectEntry<?, ?, ?> original(Effect.Key key) {
+        return unchanged
+                .computeIfAbsent(key, any -> {
+                    ObjectEntry<?, ?, ?> entry = inReplica(key);
+                    return entry == null ? Optional.empty() : Optional.of(copy(entry));
+                })
+                .orElse(null);
+    }
+
+    private List<Effect.Key> visible(String prefix) {
+        return listed.computeIfAbsent(prefix, any -> {
+            isOfOneMoment &= live.version().equals(version);
+            return live.objects()
+                    .startingWith(prefix)
+                    .filter(ObjectEntry::isVisible)
+                    .map(entry -> new Effect.Key(entry.name(), entry.type().name()))
+                    .toList();
+        });
     }
 
     private Map<Effect.Key, ObjectEntry<?, ?, ?>> overlay(@Nullable Step step) {
@@ -176,18 +227,12 @@ public final class Trial {
     /** Returns the sorted names with a prefix of the objects that are not empty, after a step or, for null, before it. */
     public List<String> names(String prefix, @Nullable Step step) {
         return lock.reading(() -> {
-            hasListedNames = true;
             Map<Effect.Key, ObjectEntry<?, ?, ?>> overlay = overlay(step);
             long secret = live.settings().secret();
             Stream<ObjectEntry<?, ?, ?>> copies = overlay.values().stream()
                     .filter(copy -> copy.name().startsWith(prefix) && hasContent(copy, secret));
-            Stream<ObjectEntry<?, ?, ?>> others = live.objects()
-                    .startingWith(prefix)
-                    .filter(entry -> entry.isVisible()
-                            && !overlay.containsKey(
-                                    new Effect.Key(entry.name(), entry.type().name())));
-            return Stream.concat(copies, others)
-                    .map(ObjectEntry::name)
+            Stream<Effect.Key> others = visible(prefix).stream().filter(key -> !overlay.containsKey(key));
+            return Stream.concat(copies.map(ObjectEntry::name), others.map(Effect.Key::name))
                     .distinct()
                     .sorted()
                     .toList();
@@ -207,6 +252,10 @@ public final class Trial {
         if (entry != null && !entry.isReadable()) {
             throw entry.whyUnreadable().orElseThrow();
         }
+        used.add(key);
+        isOfOneMoment &= entry == null
+                || live.version().equals(version)
+                || version.covers(entry.clock().vector());
         return entry;
     }
 
@@ -218,9 +267,14 @@ public final class Trial {
         return byType;
     }
 
+    /** Whether all copies show the replica as it was when this trial began. */
+    boolean isOfOneMoment() {
+        return lock.reading(() -> isOfOneMoment);
+    }
+
     /** Whether all that this trial has used of the replica is still as it was. */
     boolean isCurrent() {
-        return lock.reading(() -> hasListedNames
+        return lock.reading(() -> !listed.isEmpty()
                 ? live.version().equals(version)
                 : clocks.entrySet().stream()
                         .allMatch(used -> clocksOf(used.getKey()).equals(used.getValue())));

@@ -45,6 +45,7 @@ final class Backlog {
 
     private @Nullable List<Entry> heldEntries;
     private @Nullable List<byte[]> stored;
+    private @Nullable EntryIndex waitingByEvent;
 
     Backlog(Track track, LoadedSpace loaded, VersionVector server) {
         this.track = track;
@@ -175,8 +176,11 @@ final class Backlog {
 
     /** Returns whether some events belong to a waiting entry that still has its content. */
     boolean hasContentOf(CausalContext events) {
-        return !confirmed.covers(lastEventsOf(events))
-                && waiting.stream().anyMatch(entry -> !entry.isEmpty() && events.covers(entry.events()));
+        if (confirmed.covers(lastEventsOf(events))) {
+            return false;
+        }
+        waitingByEvent = waitingByEvent == null ? new EntryIndex(waiting) : waitingByEvent;
+        return waitingByEvent.endingIn(events).stream().anyMatch(entry -> events.covers(entry.events()));
     }
 
     static VersionVector lastEventsOf(CausalContext events) {

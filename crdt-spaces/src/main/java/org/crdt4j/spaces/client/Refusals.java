@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -45,6 +46,9 @@ record Refusals(
     boolean take() {
         if (!named.isEmpty() && reason.kind() == SyncReason.Kind.RULE) {
             return takeOfRule();
+        } else if (track.form == UploadForm.LARGE_PARTS) {
+            track.form = UploadForm.USUAL;
+            track.dropUpload();
         } else if (upload.isAttempt()) {
             notTaken();
         } else if (reason.kind() == SyncReason.Kind.CLOCK) {
@@ -112,11 +116,24 @@ record Refusals(
         return step.isNeedless && entries.isEmpty() ? Outcome.IN_ORDER : Outcome.INSEPARABLE;
     }
 
+    private boolean namesAll() {
+        return track.round != null && track.round.getsRanges;
+    }
+
     private static boolean isInitial(Entry entry) {
         return InitialContent.isInitial(entry.origin());
     }
 
     private boolean takeOfRule() {
+        track.hasTriedLargeParts = !track.hasTriedLargeParts
+                && namesAll()
+                && upload.plan().isAsMade()
+                && upload.rest().size() > upload.plan().partsOfAttempt();
+        if (track.hasTriedLargeParts) {
+            track.form = UploadForm.LARGE_PARTS;
+            track.dropUpload();
+            return true;
+        }
         SyncReason first = reasonOf(named.get(0));
         boolean isPartlyStored = !upload.plan().isAsMade() && upload.doneBytes() > 0;
         track.form = UploadForm.USUAL;
@@ -135,26 +152,25 @@ record Refusals(
     }
 
     /*
-     * A server of release 0.4.0 names an entry together with those that overwrite it. They may pass without it, so only the first counts. The
+     * A server before release 0.6.0 names an entry together with those that overwrite it. They may pass without it, so only the first counts. The
      * entries of other objects come before refused initial content: the next upload shows whether the rule still refuses that.
      */
     private Outcome setAsideSingly(Backlog backlog) {
         List<Entry> all = backlog.all();
         Map<Entry, SyncReason> refused = new LinkedHashMap<>();
+        EntryIndex index = new EntryIndex(all);
         for (Frame.RefusedEvents each : named) {
-            all.stream()
-                    .filter(entry -> !entry.isEmpty()
-                            && each.events()
-                                    .covers(entry.origin(), entry.events().max(entry.origin())))
-                    .findFirst()
-                    .ifPresent(entry -> refused.put(entry, reasonOf(each)));
+            SyncReason why = reasonOf(each);
+            index.endingIn(each.events()).stream()
+                    .limit(namesAll() ? Long.MAX_VALUE : 1)
+                    .forEach(entry -> refused.put(entry, why));
         }
         Set<String> initialised = new HashSet<>();
         refused.keySet().stream().filter(Refusals::isInitial).forEach(entry -> initialised.addAll(entry.objects()));
-        Map<CausalContext, SyncReason> own = new LinkedHashMap<>();
+        Map<Entry, SyncReason> own = new LinkedHashMap<>();
         refused.forEach((entry, why) -> {
             if (backlog.isOwn(entry) && Collections.disjoint(entry.objects(), initialised)) {
-                own.put(entry.events(), why);
+                own.put(entry, why);
             }
         });
         if (!own.isEmpty()) {
@@ -189,12 +205,13 @@ record Refusals(
             return Outcome.NOT_IN_THE_WAY;
         }
         entries.removeIf(Refusals::isInitial);
-        return setAside(backlog, Map.of(Backlog.eventsOf(entries), reasonOf(named.get(0))));
+        return setAside(
+                backlog, entries.stream().collect(Collectors.toMap(entry -> entry, entry -> reasonOf(named.get(0)))));
     }
 
-    private static Outcome setAside(Backlog backlog, Map<CausalContext, SyncReason> pieces) {
+    private static Outcome setAside(Backlog backlog, Map<Entry, SyncReason> refused) {
         ReissueStep step = new ReissueStep(backlog);
-        pieces.forEach(step.verdicts::setAside);
+        refused.forEach(step.verdicts::setAside);
         return step.take() ? Outcome.TAKEN : Outcome.INSEPARABLE;
     }
 

@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class Round {
 
     final Track track;
+
+    /** Whether the server of this round names all refused entries. The client may have another connection by the time of the answer. */
+    final boolean getsRanges;
+
     private final Client client;
     private final Requests requests;
 
@@ -48,6 +52,7 @@ final class Round {
         this.track = track;
         changes = new Download(client, track);
         drops = track.drops.get();
+        getsRanges = client.connection.supports(Capability.REFUSED_RANGES);
     }
 
     boolean isOpen() {

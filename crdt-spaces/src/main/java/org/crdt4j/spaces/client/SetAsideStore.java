@@ -108,7 +108,7 @@ final class SetAsideStore {
             page = store.marks(Secrets.SPACE, PREFIX, page.get(PAGE - 1).name(), PAGE);
             page.forEach(mark -> all.add(Work.of(mark)));
         }
-        all.sort(Comparator.comparing(Work::time));
+        all.sort(Comparator.comparingLong(Work::number).thenComparing(Work::time));
         return all;
     }
 
@@ -312,13 +312,26 @@ final class SetAsideStore {
     final class Edit {
         private final Map<String, byte @Nullable []> marks = new HashMap<>();
         private final List<Work> written = new ArrayList<>();
+        private final Map<String, String> marksById = new HashMap<>();
+        private long lastNumber;
+
+        private String markOf(String id) {
+            if (marksById.isEmpty()) {
+                bySpace.values().stream().flatMap(List::stream).forEach(work -> {
+                    marksById.put(work.id(), work.mark());
+                    lastNumber = Math.max(lastNumber, work.number());
+                });
+            }
+            return marksById.computeIfAbsent(id, any -> Work.markOf(++lastNumber, id));
+        }
 
         private void add(String space, String key, int generation, Piece piece) {
             OwnChanges changes = piece.changes;
             if (changes.objects().isEmpty()) {
                 return;
             }
-            String mark = PREFIX + UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8));
+            String mark = markOf(UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8))
+                    .toString());
             describe(new Work(
                     mark,
                     space,

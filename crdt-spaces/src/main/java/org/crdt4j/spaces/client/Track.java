@@ -106,6 +106,10 @@ final class Track {
     long knownStep;
 
     UploadForm form = UploadForm.USUAL;
+
+    /** Whether large parts were tried since the last refusal was taken. A poor connection may not carry them, so they are tried once. */
+    boolean hasTriedLargeParts;
+
     private Phase phase = Phase.IDLE;
 
     /** Creates the track of a space about which nothing is known yet. */

@@ -10,6 +10,9 @@ enum UploadForm {
     /** The server could not read joined changes. It can name the unreadable ones if it gets them as they were made. */
     AS_MADE,
 
+    /** A rule has refused one of several parts. The server gets them as one, so that one answer and one step handle all refusals. */
+    LARGE_PARTS,
+
     /** The changes were refused as they were made. The present state may pass, since it lacks the values that were removed. */
     STATE
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.host.Sending;
@@ -21,6 +22,7 @@ import org.crdt4j.spaces.sync.SyncReason;
 final class UploadParts {
 
     private static final int PART_BYTES = 256 << 10;
+    private static final int LARGE_PART_BYTES = 8 << 20;
 
     /* what a request needs beside its upload */
     private static final int FRAME_BYTES = 1 << 10;
@@ -141,6 +143,14 @@ final class UploadParts {
     }
 
     private List<byte[]> asMade(VersionVector from) {
+        if (track.form == UploadForm.LARGE_PARTS) {
+            try {
+                return sending.uploadAsMade(
+                        from, Math.max(partBytes, Math.min(LARGE_PART_BYTES, wholeBytes)), wholeBytes, backlog::stored);
+            } catch (LimitExceededException tooManyItems) {
+                // the usual parts may still pass
+            }
+        }
         return sending.uploadAsMade(from, partBytes, wholeBytes, backlog::stored);
     }
 

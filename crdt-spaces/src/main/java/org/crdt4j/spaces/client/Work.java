@@ -12,6 +12,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.protocol.Input;
 import org.crdt4j.spaces.protocol.Output;
+import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
@@ -53,6 +54,8 @@ record Work(
     private static final int FORMAT = 1;
     private static final int FORMAT_WITH_ENTRIES = 2;
 
+    private static final char NUMBER = '#';
+
     /** Where the changes of some work are. */
     enum Place {
         /** They have left their space. */
@@ -66,6 +69,23 @@ record Work(
     }
 
     private static final List<Place> PLACES = List.of(Place.ASIDE, Place.HELD_BACK, Place.DISCARDED, Place.ORIGINAL);
+
+    /** Returns the name of the mark for a piece with a number. Earlier releases have written only the id. */
+    static String markOf(long number, String id) {
+        return Secrets.SET_ASIDE + id + NUMBER + number;
+    }
+
+    /** Returns what identifies it apart from its number. */
+    String id() {
+        int end = mark.indexOf(NUMBER);
+        return mark.substring(Secrets.SET_ASIDE.length(), end < 0 ? mark.length() : end);
+    }
+
+    /** Returns its place among the pieces of the device, or 0 if it has none. Times cannot tell that, since they repeat and may go back. */
+    long number() {
+        int start = mark.indexOf(NUMBER);
+        return start < 0 ? 0 : Long.parseLong(mark.substring(start + 1));
+    }
 
     boolean isHeldBack() {
         return place == Place.HELD_BACK;

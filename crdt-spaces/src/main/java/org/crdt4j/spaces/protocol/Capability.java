@@ -22,6 +22,12 @@ public enum Capability {
 
     /** The client issues its later changes again without a refused one, so the server judges each of them in that form. */
     REISSUES(23),
+
+    /** One refusal of a rule names all changes that have its reason, and the client sets all of them aside. */
+    REFUSED_RANGES(26),
+
+    /** The client may send {@link Frame.Linked}. */
+    LINKED_OBJECTS(27),
     /** The server may send {@link Frame.Reason}. */
     REASONS(0),
 

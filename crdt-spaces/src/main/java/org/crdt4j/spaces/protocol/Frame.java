@@ -31,6 +31,9 @@ public sealed interface Frame {
     /** The most keys in a {@link Held}. */
     int MAX_HELD = 16_384;
 
+    /** The most names in a {@link Linked}. */
+    int MAX_LINKED = 65_536;
+
     /** The most bytes of a token. */
     int MAX_TOKEN_BYTES = 16 << 10;
 
@@ -169,6 +172,14 @@ public sealed interface Frame {
 
     /** Precedes a {@link Sync} whose upload is made of the present state, and not of the changes as they were made. */
     record OfState(String space) implements Frame {}
+
+    /**
+     * Follows an {@link OfState}, and lets the server judge that state object by object. A refusal then names the last events of the parts of the
+     * refused objects, and its {@link State} has the whole space.
+     *
+     * @param objects the sets of objects that transactions have changed together
+     */
+    record Linked(String space, List<List<String>> objects) implements Frame {}
 
     /** The next bytes of the changes of a {@link State}. */
     record More(String space, byte[] data) implements Frame {}

@@ -37,6 +37,7 @@ public final class Frames {
 
     private static final int BRINGS_BACK = 20;
     private static final int OF_STATE = 21;
+    private static final int LINKED = 22;
     private static final int REFUSED = 90;
 
     private static final int FRESH = 1;
@@ -68,6 +69,12 @@ public final class Frames {
             out.count(BRINGS_BACK).text(lost.space());
         } else if (frame instanceof Frame.OfState state) {
             out.count(OF_STATE).text(state.space());
+        } else if (frame instanceof Frame.Linked linked) {
+            out.count(LINKED).text(linked.space()).count(linked.objects().size());
+            for (List<String> names : linked.objects()) {
+                out.count(names.size());
+                names.forEach(out::text);
+            }
         } else if (frame instanceof Frame.Here here) {
             out.count(HERE).text(here.space()).presence(here.state());
         } else {
@@ -154,6 +161,7 @@ public final class Frames {
             case REASON -> new Frame.Reason(in.name(), in.reason(MAX_REASON_BYTES));
             case BRINGS_BACK -> new Frame.BringsBack(in.name());
             case OF_STATE -> new Frame.OfState(in.name());
+            case LINKED -> readLinked(in, bytes.length);
             case REFUSED -> readRefused(in);
             case TIME -> new Frame.Time(in.number());
             case CLASSES -> new Frame.Classes(ClassLayouts.parse(in.rest()));
@@ -193,6 +201,21 @@ public final class Frames {
         int flags = in.count(FRESH | WITH_SIGNED_VERSION);
         SignedVersion signed = (flags & WITH_SIGNED_VERSION) == 0 ? null : SignedVersion.read(in);
         return new Frame.Sync(space, signed, (flags & FRESH) != 0, VersionDiff.read(in), in.rest());
+    }
+
+    private static Frame readLinked(Input in, int size) {
+        String space = in.name();
+        List<List<String>> objects = new ArrayList<>();
+        int allowed = Frame.MAX_LINKED;
+        for (int sets = in.count(allowed); sets > 0; sets--) {
+            List<String> names = new ArrayList<>();
+            for (int left = in.count(allowed); left > 0; left--) {
+                names.add(in.text(size));
+            }
+            allowed -= names.size();
+            objects.add(names);
+        }
+        return new Frame.Linked(space, objects);
     }
 
     private static Frame readHeld(Input in) {

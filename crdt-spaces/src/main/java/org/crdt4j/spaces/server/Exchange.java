@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
@@ -87,6 +88,11 @@ final class Exchange {
     private final String space;
     private final boolean bringsBackOnly;
     private final boolean isAsMade;
+    private final boolean followsBringingBack;
+    private final @Nullable List<List<String>> linked;
+
+    /* for each identity of which the rule has refused a change, the first event that the server lacked */
+    private final Set<Dot> firstUnstored = new HashSet<>(0);
 
     /* of the client's data; -1 if it has none of the server's */
     private int generation;
@@ -104,6 +110,9 @@ final class Exchange {
         space = watch.space;
         bringsBackOnly = session.takeBringsBack(space);
         isAsMade = session.takeAsMade(space);
+        linked = session.takeLinked(space);
+        followsBringingBack = watch.isBringingBack;
+        watch.isBringingBack = false;
     }
 
     /** Takes a request, and returns a future that completes when its upload is stored. */
@@ -122,6 +131,7 @@ final class Exchange {
             watch.forgetSigned();
             watch.generation = hub.signer.generationOf(space, signed);
             watch.signed = watch.generation == null ? null : signed;
+            watch.fence = session.user().rule() == null ? null : hub.fences.read(watch);
         }
         generation = signed.generation();
         verdict = watch.access == Access.WRITE ? Frame.Verdict.WRITABLE : Frame.Verdict.READ_ONLY;
@@ -146,7 +156,10 @@ final class Exchange {
             } else if (verdict == Frame.Verdict.READ_ONLY) {
                 noteChangesOfReader(claimed, loaded.replica().version());
             }
-            has = claimed.meet(loaded.replica().version());
+            /* A device that has its changes only as a state cannot tell what the refused objects were without them. */
+            has = linked != null && !firstUnstored.isEmpty()
+                    ? VersionVector.empty()
+                    : claimed.meet(loaded.replica().version());
             return stored;
         });
     }
@@ -203,8 +216,10 @@ final class Exchange {
             if (rule == null) {
                 claim.accept(part -> true);
                 loaded.accept(session.user().name(), upload);
-            } else if (!isAccepted(new RuleCheck(hub, session, rule, loaded, isAsMade)
-                    .accept(upload, broughtBack(version, vouched, reach), claim))) {
+            } else if (!isAccepted(
+                    version,
+                    new RuleCheck(hub, watch, rule, loaded, isAsMade, linked)
+                            .accept(upload, broughtBack(vouched, reach), claim))) {
                 return;
             }
             afterUpload = loaded.replica().version();
@@ -220,14 +235,19 @@ final class Exchange {
     }
 
     /* A server has accepted the signed events before. A state has their removals under new numbers, which only the client can tell from its
-     * user's changes. Its word gives it no more than it has anyway, since no server can check the content of lost events. */
-    private VersionVector broughtBack(VersionVector version, VersionVector vouched, VersionVector reach) {
+     * user's changes. Its word gives it no more than it has anyway, since no server can check the content of lost events. Another client
+     * may have brought these events since the last answer, and the removals may be in later parts. */
+    private VersionVector broughtBack(VersionVector vouched, VersionVector reach) {
+        VersionVector reported = Objects.requireNonNull(watch.reported);
         boolean hasLostEvents = reach.origins().stream()
-                .anyMatch(origin -> version.get(origin) < Math.min(reach.get(origin), vouched.get(origin)));
-        return bringsBackOnly && hasLostEvents ? reach : vouched;
+                .anyMatch(origin -> reported.get(origin) < Math.min(reach.get(origin), vouched.get(origin)));
+        watch.isBringingBack = bringsBackOnly && (hasLostEvents || followsBringingBack);
+        return watch.isBringingBack ? reach : vouched;
     }
 
-    private boolean isAccepted(List<Frame.RefusedEvents> refused) {
+    private boolean isAccepted(VersionVector version, List<Frame.RefusedEvents> refused) {
+        refused.forEach(each ->
+                each.events().origins().forEach(origin -> firstUnstored.add(new Dot(origin, version.get(origin) + 1))));
         if (!refused.isEmpty()) {
             refuse(new SyncReason(Kind.RULE, refused.get(0).reason()));
             if (session.supports(Capability.RULE)) {
@@ -285,7 +305,9 @@ final class Exchange {
     /** Returns what the client lacks now, or nothing if that has to wait for its turn. The state has its first bytes. */
     Optional<Reply> reply(Delivery delivery, int firstBytes) {
         Long hint = watch.takeHint();
-        if (hint != null) {
+        if (!firstUnstored.isEmpty()) {
+            hub.spaces.refresh(space, null); // another server may have stored the same changes before the fence
+        } else if (hint != null) {
             hub.spaces.refresh(space, hint);
         }
         return hub.spaces.use(space, loaded -> {
@@ -325,6 +347,11 @@ final class Exchange {
 
     /* A client takes a reply for the confirmation of its upload, unless the version has gone back. So a lost upload gets no such reply. */
     private void checkUpload(VersionVector version) {
+        for (Dot event : firstUnstored) {
+            if (version.covers(event)) {
+                throw UploadFences.outdated();
+            }
+        }
         boolean isStored = afterUpload != null && version.covers(afterUpload);
         if (!isStored && version.covers(Objects.requireNonNull(watch.reported))) {
             throw Decline.later(Kind.SERVER_CANNOT_STORE, "the server has not stored the changes");

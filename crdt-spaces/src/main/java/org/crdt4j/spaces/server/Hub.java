@@ -50,6 +50,7 @@ public final class Hub implements SocketEndpoint {
     final EndpointSettings rules;
     final VersionSigner signer;
     final Rooms rooms = new Rooms(this);
+    final UploadFences fences = new UploadFences(this);
     final Refusals refusals = new Refusals(this::now);
 
     final DownloadQueue mediumDownloads;

@@ -24,6 +24,7 @@ import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.Upload;
 import org.crdt4j.spaces.sync.Verdict;
 import org.crdt4j.spaces.threads.ApplicationCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies an upload if the application's rule accepts it. The rule runs under no lock, so the space may change meanwhile. If that concerns an
@@ -39,18 +40,26 @@ final class RuleCheck {
     private static final int MAX_REASON_LENGTH = 1_000;
 
     private final Hub hub;
-    private final String author;
+    private final Watch watch;
     private final Function<Upload, Verdict> rule;
     private final LoadedSpace loaded;
     private final boolean isAsMade;
-    private final boolean reissues;
+    private final UploadReview.Sender sender;
 
-    /** Creates a check for one upload, of which it may be known that it has the changes as they were made. */
-    RuleCheck(Hub hub, Session session, Function<Upload, Verdict> rule, LoadedSpace loaded, boolean isAsMade) {
+    /** Creates a check for one upload, of which it may be known that it has the changes as they were made, or which of its objects are linked. */
+    RuleCheck(
+            Hub hub,
+            Watch watch,
+            Function<Upload, Verdict> rule,
+            LoadedSpace loaded,
+            boolean isAsMade,
+            @Nullable List<List<String>> linked) {
         this.isAsMade = isAsMade;
         this.hub = hub;
-        author = session.user().name();
-        reissues = isAsMade && session.supports(Capability.REISSUES);
+        this.watch = watch;
+        boolean reissues = isAsMade && watch.session.supports(Capability.REISSUES);
+        sender = new UploadReview.Sender(
+                reissues, reissues && watch.session.supports(Capability.REFUSED_RANGES), linked);
         this.rule = rule;
         this.loaded = loaded;
     }
@@ -65,19 +74,25 @@ final class RuleCheck {
      */
     List<Frame.RefusedEvents> accept(
             CheckedUpload upload, VersionVector confirmed, Consumer<Predicate<CheckedUpload>> whenAccepted) {
+        UploadReview previous = null;
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long uploadsBefore = loaded.checkedUploads.get();
             boolean mayIgnoreServer = attempt >= ATTEMPTS_AGAINST_SERVER;
-            BooleanSupplier standsAnyway = () -> mayIgnoreServer && loaded.checkedUploads.get() == uploadsBefore;
-            UploadReview review = upload.review(confirmed, reissues);
+            UploadReview review = upload.review(confirmed, sender, previous);
+            previous = review;
+            BooleanSupplier standsAnyway =
+                    () -> mayIgnoreServer && review.isOfOneMoment() && loaded.checkedUploads.get() == uploadsBefore;
             Map<CausalContext, String> refused = review.ask(this::ask);
             if (refused.isEmpty()) {
                 whenAccepted.accept(part -> upload.hasOnly(part)
-                        || part.review(confirmed, reissues).ask(this::ask).isEmpty());
-                if (review.apply(this::store, standsAnyway)) {
+                        || part.review(confirmed, sender.reissues())
+                                .ask(this::ask)
+                                .isEmpty());
+                if (hub.fences.pass(watch, () -> review.apply(this::store, standsAnyway))) {
                     return List.of();
                 }
             } else if (review.isCurrent() || standsAnyway.getAsBoolean()) {
+                hub.fences.raise(watch, loaded.generation().number());
                 return refused.entrySet().stream()
                         .map(each -> new Frame.RefusedEvents(each.getKey(), each.getValue()))
                         .toList();
@@ -88,8 +103,9 @@ final class RuleCheck {
     }
 
     private void store(CheckedUpload accepted) {
+        hub.fences.check(watch);
         loaded.checkedUploads.incrementAndGet();
-        loaded.accept(author, accepted);
+        loaded.accept(watch.session.user().name(), accepted);
     }
 
     private Optional<String> ask(UploadReview.Proposal proposal) {
@@ -144,6 +160,11 @@ final class RuleCheck {
         @Override
         public boolean deletesDocument(String name, List<String> path) {
             return isAsMade && proposal.deletesDocument(name, path);
+        }
+
+        @Override
+        public boolean showsLosingWrites() {
+            return proposal.showsLosingWrites();
         }
 
         @Override

@@ -70,6 +70,7 @@ final class Session implements QueuedSession {
     private @Nullable String bringsBack;
     /* the same for an upload that is made of a state */
     private @Nullable String ofState;
+    private Frame.@Nullable Linked linked;
     private long recheckAt;
     private long beatAt;
 
@@ -163,6 +164,8 @@ final class Session implements QueuedSession {
             bringsBack = lost.space();
         } else if (frame instanceof Frame.OfState state) {
             ofState = state.space();
+        } else if (frame instanceof Frame.Linked objects) {
+            linked = objects;
         } else if (frame instanceof Frame.Leave leave) {
             watches.leave(leave.space());
         } else {
@@ -232,6 +235,14 @@ final class Session implements QueuedSession {
         boolean isOfState = space.equals(ofState);
         ofState = null;
         return supports(Capability.RULE) && !isOfState;
+    }
+
+    /** Returns the {@linkplain Frame.Linked linked objects} of the request which has just come; null if the client has not named them. */
+    @Nullable
+    List<List<String>> takeLinked(String space) {
+        Frame.Linked announced = linked;
+        linked = null;
+        return announced != null && announced.space().equals(space) ? announced.objects() : null;
     }
 
     /** Whether the client has announced a capability. It does so before its first request. */

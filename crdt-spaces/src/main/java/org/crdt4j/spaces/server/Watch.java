@@ -50,6 +50,12 @@ final class Watch {
     /** The writers of whom the server has had more than it has now. */
     Set<ReplicaId> lost = Set.of();
 
+    /** Whether the last request was a part of an upload that has only what the server has lost. */
+    boolean isBringingBack;
+
+    /** The {@linkplain UploadFences fence} of the device as this connection knows it; null if there is none. */
+    byte @Nullable [] fence;
+
     @Nullable
     SessionPresence presence;
 

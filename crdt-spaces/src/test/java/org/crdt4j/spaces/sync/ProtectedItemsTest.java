@@ -401,6 +401,7 @@ final class ProtectedItemsTest {
         var order = bob.synced("s").document("order");
         order.update(it -> it.at("title").assign("gutter"));
         order.update(it -> it.at("lines").remove());
+        assertEquals(1, bob.synced("s").sync().setAside().size());
         order.update(it -> it.at("lines", "a", "@id").assignMultiValue("id"));
 
         assertEquals(2, bob.synced("s").sync().setAside().size());

@@ -220,7 +220,9 @@ final class UploadRuleTest {
         Processes.done(title);
 
         again.synced("s");
-        assertEquals(3, reasons(again).size());
+        assertEquals(
+                List.of(Set.of("job/1"), Set.of("visits", "tags", "steps")),
+                space.sync().setAside().stream().map(SetAsideWork::objects).toList());
         for (Space each :
                 List.of(server.space("s"), bob.synced("s"), restarted(again).space("s"))) {
             assertEquals(new Job("gutter", 100, "", new Customer("Di", 0)), job(each));
