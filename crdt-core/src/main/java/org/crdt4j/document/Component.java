@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Contents;
@@ -193,51 +194,61 @@ final class Component {
         return isZero ? field.form().zero() : null;
     }
 
-    /** Returns the value of this component, which may be {@link Refused} or {@link KotlinDefault#PENDING}. */
-    @Nullable
-    Object read(List<Document> documents, int depth) {
+    /** Returns the value of this component, the refusal of a nested record, or {@link Read.None#KOTLIN_DEFAULT}. */
+    Read read(List<Document> documents, int depth) {
         if (history.isContested()) {
             advice.onContestedName(storedName());
         }
-        Optional<Object> found = isRecord && !optional
-                ? field.readRequired(documents, history.names(), depth)
-                : field.read(documents, history.names(), depth);
-        if (found.isPresent()) {
-            Object value = found.get();
-            if (kind == Kind.REGISTER && field.isNull(value)) {
-                return part.type().isPrimitive() || optional ? orElse : null;
-            }
-            return optional && !(value instanceof Refused) ? found : value;
+        List<Document> required = isRequiredRecord() ? documentsIn(documents) : List.of();
+        Read found =
+                required.isEmpty() ? field.read(documents, history.names(), depth) : nested().read(required, depth + 1);
+        Object value = found.orNull();
+        if (value != null && kind == Kind.REGISTER && field.isNull(value)) {
+            return new Read.Value(part.type().isPrimitive() || optional ? orElse : null);
+        } else if (found != Read.None.ABSENT) {
+            return optional && !(found instanceof Read.Refused) ? new Read.Value(Optional.ofNullable(value)) : found;
         }
-        if (hasUnknownType && !FieldForm.documentsIn(documents, history.names()).isEmpty()) {
+        if (hasUnknownType && !documentsIn(documents).isEmpty()) {
             throw new IncompatibleTypeException(
                     this + " is stored field by field, and cannot be read without the argument of"
                             + " its type parameter: read the enclosing record");
         }
         if (whereAbsent != null) {
-            return whereAbsent;
+            return new Read.Value(whereAbsent);
         }
         if (ignoresDefault) {
             advice.onIgnoredDefault(history.whereAbsent());
         }
-        return kotlinDefault != null ? KotlinDefault.PENDING : withoutKotlinDefault(depth);
+        return kotlinDefault != null ? Read.None.KOTLIN_DEFAULT : withoutKotlinDefault(depth);
     }
 
-    /** Returns a value that was read, or the empty value in the place of a refused record that may be absent. */
-    @Nullable
-    Object unlessHidden(@Nullable Object read) {
-        return read instanceof Refused refused && hides(refused) ? orElse : read;
+    /** Returns what was read, or the empty value in the place of a refused record that may be absent. */
+    Read unlessHidden(Read read) {
+        return hides(read) ? new Read.Value(orElse) : read;
     }
 
-    /** Returns whether a refused record is left out. A type argument is null only where its record was removed. */
-    boolean hides(Refused record) {
-        return mayBeHidden || (optional && record.isRemainder());
+    /** Returns whether a nested record is left out. A type argument is null only where its record was removed. */
+    boolean hides(Read record) {
+        return record instanceof Read.Refused ? mayBeHidden : optional && record == Read.None.REMOVED;
     }
 
-    /** Returns what a Java record without a history reads from an absent field, which may be {@link Refused}. */
-    @Nullable
-    Object withoutKotlinDefault(int depth) {
-        return isRecord && !optional ? field.nested().absent(depth + 1) : orElse;
+    /** Returns what a Java record without a history reads from an absent field. */
+    Read withoutKotlinDefault(int depth) {
+        return isRequiredRecord() ? field.nested().absent(depth + 1) : new Read.Value(orElse);
+    }
+
+    boolean isRequiredRecord() {
+        return isRecord && !optional;
+    }
+
+    List<Document> documentsIn(List<Document> documents) {
+        return FieldForm.documentsIn(documents, history.names());
+    }
+
+    Stream<Field> fieldsIn(Document document) {
+        return history.names().stream()
+                .map(stored -> new Field(stored, kind))
+                .filter(stored -> document.field(stored).isPresent());
     }
 
     /** Returns the argument of the constructor for a value that was read. */
@@ -277,9 +288,7 @@ final class Component {
 
     /** Returns whether this component is null or zero only because it has neither a readable field nor a declared default. */
     boolean lacksValue(List<Document> documents) {
-        return !isRecord
-                && lacksDefault()
-                && field.read(documents, history.names(), 1).isEmpty();
+        return !isRecord && lacksDefault() && field.read(documents, history.names(), 1) == Read.None.ABSENT;
     }
 
     /** Returns whether a register is stored with a constant or a class that this version does not have. */
@@ -331,13 +340,13 @@ final class Component {
 
     /** Adds the edits that change this component to its value in a record, which is stored under one of some paths. */
     void compare(
-            Document root,
             List<List<String>> paths,
             boolean usesEarlyNames,
             Presence presence,
-            @Nullable Object before,
+            Read read,
             Object record,
-            List<Runnable> edits) {
+            WritePlan plan) {
+        Document root = plan.root;
         Object after = get(record);
         List<String> names = usesEarlyNames ? history.earlyNameFirst() : history.names();
         List<Place> places = Place.all(root, paths, names);
@@ -352,44 +361,65 @@ final class Component {
         if (hasUnknownType && merging.kind() == null && after != null) {
             advice.onUnknownType(after);
         }
-        if (after != null && isUnwritten(places) && writesDefaults(places, before, after, record, edits)) {
+        if (after != null && isUnwritten(places) && writesDefaults(places, read, after, record, plan)) {
             return;
         }
-        if (Contents.areSame(before, after)) {
+        Read before = isSupplied(places, read, after, plan) ? new Read.Value(orElse) : read;
+        if (before.is(after)) {
             return;
         }
         if (kind == Kind.REGISTER
                 && content(after) == null
                 && (whereAbsent != null || hasOtherKotlinDefault(record, 0))) {
-            edits.add(() -> places.get(0).assign(FieldForm.NULL));
+            plan.add(() -> places.get(0).assign(FieldForm.NULL));
             return;
         }
         if (content(after) == null && paths.get(0).isEmpty() && presence.dependsOn(this, root)) {
-            edits.add(() -> places.get(0).clearRegister());
+            plan.add(() -> places.get(0).clearRegister());
             return;
         }
         if (whereAbsent != null && kind != Kind.REGISTER && places.stream().noneMatch(place -> place.has(kind))) {
-            edits.add(() -> places.get(0).touch(kind));
-            field.initialize(places.get(0), whereAbsent, edits);
+            plan.add(() -> places.get(0).touch(kind));
+            field.initialize(places.get(0), whereAbsent, plan);
         }
         if (kind == Kind.REGISTER && history.earlyName() != null) {
-            new SplitField(field).assign(places, history.earlyName(), content(after), edits);
+            new SplitField(field).assign(places, history.earlyName(), content(after), plan);
         } else {
-            if (optional && !(before instanceof Refused)) {
-                field.compareOptional(places, content(before), content(after), edits);
-            } else {
-                field.compare(places, content(before), content(after), edits);
-            }
+            field.compareRead(
+                    places,
+                    before instanceof Read.Refused ? before : new Read.Value(content(before.orNull())),
+                    content(after),
+                    optional,
+                    plan);
             String earlyName = history.earlyName();
             if (earlyName != null && !usesEarlyNames) {
-                edits.add(() -> Copies.noteOnlyName(places.get(0), earlyName));
+                plan.add(() -> Copies.noteOnlyName(places.get(0), earlyName));
             }
         }
     }
 
+    /* Returns whether a write has to store a collection or a text that a constructor has supplied. An unchanged one is stored only if it
+     * is the set of a new record, since two replicas would double a list, a text or a count.
+     */
+    private boolean isSupplied(List<Place> places, Read before, @Nullable Object after, WritePlan plan) {
+        if (kind == Kind.REGISTER
+                || kind == Kind.COUNTER
+                || isRecord
+                || whereAbsent != null
+                || plan.purpose == WritePlan.Purpose.TRIAL
+                || before.is(orElse)) {
+            return false;
+        }
+        boolean isWanted =
+                !before.is(after) || (kind == Kind.SET && places.get(0).isInNewDocument());
+        return isWanted && places.stream().allMatch(Place::isVacant) && plan.isCurrent();
+    }
+
     /* Returns whether an absent field would be read as something else than a Java record reads. */
     private boolean hasOtherKotlinDefault(Object record, int depth) {
-        return kotlinDefault != null && !kotlinDefault.isEqualTo(argumentOf(withoutKotlinDefault(depth)), record);
+        return kotlinDefault != null
+                && !kotlinDefault.isEqualTo(
+                        argumentOf(withoutKotlinDefault(depth).orNull()), record);
     }
 
     /* Only registers and nested records have defaults that another version of the record can change. */
@@ -401,39 +431,46 @@ final class Component {
     }
 
     /** Adds the edits that store the defaults of an absent field as initial values, and returns whether they are all that it needs. */
-    private boolean writesDefaults(
-            List<Place> places, @Nullable Object before, Object after, Object record, List<Runnable> edits) {
+    private boolean writesDefaults(List<Place> places, Read read, Object after, Object record, WritePlan plan) {
         Place place = places.get(0);
-        boolean isUnchanged = Contents.areSame(before, after);
+        Object before = read.orNull();
+        boolean isUnchanged = read.is(after);
         if (kind == Kind.REGISTER) {
             if (isUnchanged) {
-                writeDefault(places, after, record, edits);
+                writeDefault(places, after, record, plan);
             }
             return isUnchanged;
         }
         if (whereAbsent != null) {
             if (isUnchanged && Contents.areSame(after, whereAbsent)) {
-                int first = edits.size();
-                field.initialize(place, whereAbsent, edits);
-                DefaultEdit.markAll(edits, first);
+                Object declared = whereAbsent;
+                plan.addDefaults(defaults -> field.initialize(place, declared, defaults));
             }
             return isUnchanged;
         }
         if (!hasOtherKotlinDefault(record, place.names().size())) {
-            field.document(places, before, after, edits);
-        } else if (before == null || before instanceof Refused || !canInitialize(before)) {
-            field.document(places, null, after, edits);
+            nested().compare(
+                            Place.pathsOf(places),
+                            read.is(null) ? withoutKotlinDefault(place.names().size()) : read,
+                            after,
+                            plan);
+        } else if (before == null || !canInitialize(before)) {
+            field.document(places, null, after, plan);
         } else {
-            field.initialize(place, before, edits);
-            field.compare(places, before, after, edits);
+            field.initialize(place, before, plan);
+            field.compare(places, before, after, plan);
         }
         return true;
     }
 
-    /* Any other unchanged value is that of an older copy, whose field has been removed since. Releases up to 0.3.0 cannot read a stored null. */
-    private void writeDefault(List<Place> places, Object value, Object record, List<Runnable> edits) {
+    /* An unchanged value that no read gives is that of an older copy, whose field has been removed since. It is stored only if the write
+     * creates the document, whose record would otherwise lack it. Releases up to 0.3.0 cannot read a stored null.
+     */
+    private void writeDefault(List<Place> places, Object value, Object record, WritePlan plan) {
         Object content = content(value);
-        boolean isDefault = content != null && Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse);
+        boolean isDefault = content != null
+                && (Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse)
+                        || (plan.purpose != WritePlan.Purpose.TRIAL && (plan.root.isVacant() || plan.isCurrent())));
         boolean hasOtherKind =
                 places.stream().flatMap(place -> place.kinds().stream()).anyMatch(any -> any != kind);
         boolean mayBeComputed = hasOtherKotlinDefault(record, 0); // the next read could then give another value
@@ -441,19 +478,12 @@ final class Component {
             Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
             field.form().admit(places.get(0).document(), stored);
             Runnable edit = () -> Copies.assignInitial(places.get(0), history.earlyName(), stored);
-            edits.add(mayBeComputed ? edit : new DefaultEdit(edit));
+            if (mayBeComputed) {
+                plan.add(edit);
+            } else {
+                plan.addDefaults(defaults -> defaults.add(edit));
+            }
         }
-    }
-
-    /** Returns whether a value may have been read from an absent field. */
-    boolean mayBeDefault(@Nullable Object value) {
-        if (kotlinDefault != null) {
-            return true;
-        }
-        if (whereAbsent == null && isRecord && !optional) {
-            return value != null && nested().hasOnlyDefaults(value);
-        }
-        return Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse);
     }
 
     /** Returns whether {@link #initialize} writes all of a value. */
@@ -466,12 +496,12 @@ final class Component {
     }
 
     /** Adds the edits that write the initial value of this component in a nested record. */
-    void initialize(Place record, @Nullable Object value, List<Runnable> edits) {
+    void initialize(Place record, @Nullable Object value, WritePlan plan) {
         Object content = content(value);
         if (content != null) {
-            field.initialize(record.at(storedName()), content, edits);
+            field.initialize(record.at(storedName()), content, plan);
         } else if (kotlinDefault != null) {
-            edits.add(() -> record.at(storedName()).assignInitial(FieldForm.NULL));
+            plan.add(() -> record.at(storedName()).assignInitial(FieldForm.NULL));
         }
     }
 
@@ -491,7 +521,9 @@ final class Component {
                 + "': remove the default, or declare the component as Optional, if it may be absent";
     }
 
-    private @Nullable Object content(@Nullable Object value) {
+    /** Returns a value without the Optional around it. */
+    @Nullable
+    Object content(@Nullable Object value) {
         return optional && value instanceof Optional<?> present ? present.orElse(null) : value;
     }
 

@@ -2,7 +2,6 @@
 package org.crdt4j.document;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 sealed interface CompoundForm permits ListForm, FormerRegister {
 
     /**
-     * Returns the value, which may be {@link Refused}; empty if there is no field.
+     * Reads the value.
      *
      * @param fields returns the live fields of a kind
      */
-    Optional<Object> read(Function<Kind, List<Object>> fields, String name, int depth);
+    Read read(Function<Kind, List<Object>> fields, String name, int depth);
 
-    /** Adds the edits that change the value to a different one, see {@link FieldForm#compare(List, Object, Object, List)}. */
-    void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits);
+    /** Adds the edits that change the value to a different one, see {@link FieldForm#compare(List, Object, Object, WritePlan)}. */
+    void compare(List<Place> places, @Nullable Object before, @Nullable Object after, WritePlan plan);
 }

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
@@ -27,6 +26,8 @@ import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.document.WritePlan.Purpose;
+import org.crdt4j.map.KeyRole;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.NestingMap;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  * over a remove of the same element; in a flag, enabling wins over disabling; nested documents are joined field by field. Two fields with
  * the same name and different kinds are two different fields, whether they were created concurrently or not. If a field is changed and
  * removed concurrently, it stays with what the change wrote and nothing older; the same applies to a change anywhere in a nested document
- * and the removal of that document. Reading a record hides such a remainder of a nested record. A change that only removes something (an element, a field inside a nested document, or the enabled
+ * and the removal of that document. A record of which
+ * a register has lost its value in that way is read as absent. A change that only removes something (an element, a field inside a nested document, or the enabled
  * state of a flag) does not protect the field against a concurrent removal. A clear removes every field that its author had seen.
  *
  * <p>Access single fields by path, with {@link #at}, or all fields as a Java record, with {@link #read(Class)} and {@link #write(Record)}.
@@ -66,15 +68,13 @@ public final class Document
     private static final CausalType<Document, DotMap<Field, KeyStore<FieldStore>>, MapChange<Path, Optional<Object>>>
             TYPE = new CausalType<>("document", DotMap.empty(), Document::new, new DocumentFormat(0));
 
-    private int updates;
     private @Nullable MovedItems movedItems;
-    private @Nullable ComparedCopy comparedCopy;
 
-    /* the number of nested documents on a path that the running edits do not add, even if they are absent */
-    private int removedDepth;
+    /* those of the plan that is running */
+    private @Nullable Additions additions;
 
-    /* of a nested document: whether its field has no dot */
-    private boolean lacksDot;
+    /* whether the field of this document has a dot; null unless it is nested */
+    private @Nullable Boolean hasOwnDot;
 
     /** Creates a document without fields. It has an identity of its own. */
     public Document() {
@@ -161,32 +161,33 @@ public final class Document
      * @throws IllegalStateException if the constructor of the record refuses the values
      */
     public <R extends Record> R read(Policy<R> policy) {
-        return bound(policy).read(this, 1);
+        return policy.type().cast(new OutermostRecord(this, policy).read().orThrow());
     }
 
     /** Like {@link #read(Class)}, for a record or a Kotlin data class. */
     @InternalApi
     public <T> T readAny(Class<T> type) {
-        return type.cast(Refused.accepted(bound(Policy.ofAny(type)).readOrRefusal(List.of(this), 1)));
+        return type.cast(new OutermostRecord(this, Policy.ofAny(type)).read().orThrow());
     }
 
     /** Like {@link #readAny}, but empty if the document is vacant, or has only what a concurrent removal may have left of the record. */
     @InternalApi
     public <T> Optional<T> findAny(Class<T> type) {
-        Policy<?> policy = bound(Policy.ofAny(type));
-        Object read = isVacant() ? null : policy.readOrRefusal(List.of(this), 1);
-        return read == null
-                        || (read instanceof Refused refused && (refused.isRemainder() || refused.lacksProperty(policy)))
-                ? Optional.empty()
-                : Optional.of(type.cast(Refused.accepted(read)));
+        return new OutermostRecord(this, Policy.ofAny(type)).find().map(type::cast);
+    }
+
+    /** Returns whether the document is vacant, or has only a part of a record that was deleted beside an edit. */
+    @InternalApi
+    public boolean lacksRecord(Policy<?> policy) {
+        return isVacant() || new OutermostRecord(this, policy).isRemoved();
     }
 
     /** Returns the nested records and the items that reading leaves out, each with its reason. A cause is what a constructor has thrown. */
     @InternalApi
     public Map<Path, IllegalStateException> hiddenParts(Policy<?> policy) {
-        Map<Path, IllegalStateException> reasons = new LinkedHashMap<>();
-        HiddenParts.in(bound(policy).components(), this).forEach((path, part) -> reasons.put(path, part.reason()));
-        return reasons;
+        return Remainders.isDeleted(this) && lacksRecord(policy)
+                ? Map.of()
+                : HiddenParts.reasonsIn(bound(policy), this);
     }
 
     /**
@@ -197,7 +198,7 @@ public final class Document
     @InternalApi
     public <T> void updateAny(Class<T> type, UnaryOperator<T> change, BiConsumer<T, T> check) {
         Policy<?> policy = bound(Policy.ofAny(type));
-        T before = type.cast(Refused.accepted(policy.readOrRefusal(List.of(this), 1)));
+        T before = readAny(type);
         T after = change.apply(type.cast(MutableRecords.copyOf(policy, before)));
         check.accept(before, after);
         writeAny(before, after);
@@ -210,7 +211,16 @@ public final class Document
             throw new IllegalArgumentException("a " + before.getClass().getName() + " cannot be compared with a "
                     + after.getClass().getName());
         }
-        return writeDifferences(Policy.ofAny(after.getClass()), before, after);
+        return new OutermostRecord(this, Policy.ofAny(after.getClass()))
+                .write(Purpose.CHANGE, new Read.Value(before), after);
+    }
+
+    /** Writes only the changed values of a record to this empty document, so that the caller can check whether they can be sent. */
+    @InternalApi
+    public void tryWrite(Policy<?> policy, Object before, Object after) {
+        if (before.getClass() == after.getClass()) {
+            new OutermostRecord(this, policy).write(Purpose.TRIAL, new Read.Value(before), after);
+        }
     }
 
     DeclaredChanges declaredChanges() {
@@ -248,7 +258,8 @@ public final class Document
      * @throws ArithmeticException if a counter would overflow; then other components may have been written
      */
     public <R extends Record> Causal<DotMap<Field, KeyStore<FieldStore>>> write(Policy<R> policy, R record) {
-        return writeDifferences(policy, bound(policy).readOrRefusal(List.of(this), 1), record);
+        OutermostRecord stored = new OutermostRecord(this, policy);
+        return stored.write(Purpose.REPLACEMENT, stored.read(), record);
     }
 
     /**
@@ -256,10 +267,12 @@ public final class Document
      * present content need not be acceptable to the record's constructor.
      */
     @InternalApi
+    @SuppressWarnings("ReferenceEquality") // an equal document may be that of a trial
     public Consumer<Document> differencesTo(Object record) {
         Policy<?> policy = Policy.ofAny(record.getClass());
-        Object before = bound(policy).readOrRefusal(List.of(this), 1);
-        return document -> document.writeDifferences(policy, before, record);
+        Read before = new OutermostRecord(this, policy).read();
+        return document -> new OutermostRecord(document, policy)
+                .write(document == this ? Purpose.REPLACEMENT : Purpose.TRIAL, before, record);
     }
 
     /**
@@ -290,15 +303,16 @@ public final class Document
      * @throws ArithmeticException like {@link #write(Policy, Record)}
      */
     public <R extends Record> Causal<DotMap<Field, KeyStore<FieldStore>>> write(Policy<R> policy, R before, R after) {
-        return writeDifferences(policy, before, after);
+        return new OutermostRecord(this, policy).write(Purpose.CHANGE, new Read.Value(before), after);
     }
 
-    private Causal<DotMap<Field, KeyStore<FieldStore>>> writeDifferences(
-            Policy<?> policy, Object before, Object after) {
-        List<Runnable> edits = new ArrayList<>();
-        bound(policy).compare(this, before, after, edits);
-        MovedItems.logAnyIn(edits);
-        return inOneDelta(() -> edits.forEach(Runnable::run));
+    Causal<DotMap<Field, KeyStore<FieldStore>>> inOneWrite(Additions ofPlan, Runnable edits) {
+        additions = ofPlan;
+        try {
+            return inOneDelta(edits);
+        } finally {
+            additions = null;
+        }
     }
 
     /**
@@ -338,8 +352,7 @@ public final class Document
     /** Writes the differences between two maps of plain values, field by field. */
     @InternalApi
     public void writeMap(Map<String, ?> before, Map<String, ?> after) {
-        List<Runnable> edits = PlainEdits.between(this, before, after);
-        inOneDelta(() -> edits.forEach(Runnable::run));
+        PlainEdits.between(this, before, after).run();
     }
 
     /* returns the result of a query on the field at a path, empty if it is absent */
@@ -357,48 +370,66 @@ public final class Document
     private CausalCrdt<?, ?> liveOf(Field key, FieldObject<?, ?, ?> field) {
         CausalCrdt<?, ?> live = field.live();
         if (live instanceof Document nested) {
-            nested.lacksDot = !hasDot(key);
+            nested.hasOwnDot = hasDot(key);
         }
         return live;
     }
 
-    private boolean hasDot(Field field) {
-        KeyStore<FieldStore> entry = store().get(field);
-        return entry != null && !entry.alive().isEmpty();
+    /* Returns whether a field has been added and not removed since. Without that, only edits beside a removal keep it. */
+    boolean hasDot(Field field) {
+        return has(field, KeyRole.WRITTEN) || has(field, KeyRole.ADDED_LATER);
     }
 
-    /* Returns whether this is what a removal has left of a nested document beside an edit. An item has a mark of its own. */
-    boolean isRemainder() {
-        return lacksDot && !StoredItems.isItem(this);
+    boolean has(Field field, KeyRole role) {
+        return role.isIn(store().get(field));
     }
 
-    <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAt(List<String> names, Kind kind, Consumer<T> mutators) {
-        updates++;
-        return updateAt(names, kind, mutators, removedDepth);
+    boolean hasFieldWith(KeyRole role) {
+        return store().keys().stream().anyMatch(field -> has(field, role));
     }
 
+    boolean hasOneField() {
+        return store().size() == 1;
+    }
+
+    void markSeen(Field field) {
+        markKey(field, KeyRole.SEEN);
+    }
+
+    /* Returns whether this is a nested document whose addition has been removed. */
+    boolean lacksDot() {
+        return Boolean.FALSE.equals(hasOwnDot);
+    }
+
+    <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAt(
+            List<String> names, Kind kind, @Nullable Consumer<T> mutators) {
+        return updateAt(names, 0, kind, mutators, additions != null ? additions : new Additions());
+    }
+
+    /* Without mutators, the field only gets a dot. */
     private <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAt(
-            List<String> names, Kind kind, Consumer<T> mutators, int removed) {
-        String name = names.get(0);
-        if (names.size() == 1) {
-            return updateKey(new Field(name, kind), field -> field.update(live -> mutators.accept(cast(live))));
-        }
-        List<String> below = names.subList(1, names.size());
-        Field nested = new Field(name, Kind.DOCUMENT);
-        Consumer<FieldObject<?, ?, ?>> change =
-                field -> field.update(inside -> ((Document) inside).updateAt(below, kind, mutators, removed - 1));
-        return removed > 0 || hasDot(nested) ? editKey(nested, change) : updateKey(nested, change);
+            List<String> names, int level, Kind kind, @Nullable Consumer<T> mutators, Additions dots) {
+        boolean isLast = level == names.size() - 1;
+        Field field = new Field(names.get(level), isLast ? kind : Kind.DOCUMENT);
+        return change(field, dots.next(this, field, names, level, mutators == null), live -> {
+            if (!isLast) {
+                ((Document) live).updateAt(names, level + 1, kind, mutators, dots);
+            } else if (mutators != null) {
+                mutators.accept(cast(live));
+            }
+        });
     }
 
-    /* runs the edits of a nested document that has been removed since it was read, as if they were concurrent with that removal */
-    void editRemoved(Place nested, List<Runnable> edits) {
-        int enclosing = removedDepth;
-        removedDepth = nested.names().size();
-        try {
-            edits.forEach(Runnable::run);
-        } finally {
-            removedDepth = enclosing;
+    private Causal<DotMap<Field, KeyStore<FieldStore>>> change(
+            Field field, @Nullable KeyRole role, Consumer<CausalCrdt<?, ?>> mutators) {
+        Consumer<FieldObject<?, ?, ?>> change = object -> object.update(mutators);
+        if (role == null || role == KeyRole.WRITTEN) {
+            return role == null ? editKey(field, change) : updateKey(field, change);
         }
+        return inOneDelta(() -> {
+            editKey(field, change);
+            markKey(field, role);
+        });
     }
 
     <T> Causal<DotMap<Field, KeyStore<FieldStore>>> reduceAt(List<String> names, Kind kind, Consumer<T> mutators) {
@@ -415,7 +446,18 @@ public final class Document
     Causal<DotMap<Field, KeyStore<FieldStore>>> removeAt(List<String> names, Set<Kind> kinds) {
         String name = names.get(0);
         if (names.size() == 1) {
-            return inOneDelta(() -> kinds.forEach(kind -> removeKey(new Field(name, kind))));
+            return inOneDelta(() -> {
+                boolean wasWritten = kinds.stream().anyMatch(kind -> has(new Field(name, kind), KeyRole.WRITTEN));
+                kinds.forEach(kind -> removeKey(new Field(name, kind)));
+                if (wasWritten
+                        && !hasFieldWith(KeyRole.WRITTEN)) { // the removal of one field must not look like a deletion
+                    keys().stream()
+                            .filter(this::hasDot)
+                            .sorted()
+                            .findFirst()
+                            .ifPresent(field -> updateField(field, live -> {}));
+                }
+            });
         }
         List<String> below = names.subList(1, names.size());
         return reduceKey(
@@ -456,15 +498,16 @@ public final class Document
     @InternalApi
     public void restoreField(Field field, Document earlier, Consumer<CausalCrdt<?, ?>> mutators) {
         boolean isNested = field.kind() == Kind.DOCUMENT;
-        boolean wasRemainder = isNested && !earlier.hasDot(field);
+        boolean wasDeleted = earlier.hasOwnDot == null && Remainders.isDeleted(earlier);
+        boolean wasRemainder = wasDeleted || (isNested && !earlier.hasDot(field));
         if (wasRemainder && hasDot(field)) {
             removeKey(field);
         }
-        if (wasRemainder || (isNested && hasDot(field))) {
-            editKey(field, object -> object.update(mutators));
-        } else {
-            updateField(field, mutators);
-        }
+        KeyRole role = Stream.of(KeyRole.values())
+                .filter(any -> earlier.has(field, any))
+                .findFirst()
+                .orElse(null);
+        change(field, wasRemainder ? role : isNested && has(field, KeyRole.WRITTEN) ? null : KeyRole.WRITTEN, mutators);
     }
 
     /** Returns whether the same nested documents are remainders of a removal as in a document with the same value. */
@@ -476,6 +519,10 @@ public final class Document
     /** Like the other form, for one field that both documents have. */
     @InternalApi
     public boolean hasRemaindersOf(Document other, Field field) {
+        if (other.hasOwnDot == null
+                && (Remainders.isDeleted(other) ? has(field, KeyRole.WRITTEN) : Remainders.isDeleted(this))) {
+            return false;
+        }
         return field.kind() != Kind.DOCUMENT
                 || (hasDot(field) == other.hasDot(field)
                         && ((Document) field(field).orElseThrow())
@@ -486,24 +533,6 @@ public final class Document
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <T> T cast(Object live) {
         return (T) live;
-    }
-
-    /* adds an edit that runs only if those from an index on make a change that outlasts a concurrent removal */
-    void addAfterUpdates(List<Runnable> edits, int first, Runnable edit) {
-        int[] earlierUpdates = new int[1];
-        edits.add(first, () -> earlierUpdates[0] = updates);
-        edits.add(() -> {
-            if (updates != earlierUpdates[0]) {
-                edit.run();
-            }
-        });
-    }
-
-    ComparedCopy comparedCopy() {
-        if (comparedCopy == null) {
-            comparedCopy = new ComparedCopy(this);
-        }
-        return comparedCopy;
     }
 
     MovedItems movedItems() {

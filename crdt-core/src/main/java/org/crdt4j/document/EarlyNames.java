@@ -30,7 +30,9 @@ final class EarlyNames {
 
     /** Returns the value of a document, in which the linked fields have their early names at any depth. */
     static Map<?, ?> valueOf(Document root) {
-        return shown(root, List.of(), root.value());
+        Map<Field, Object> fields = new HashMap<>(root.value());
+        fields.keySet().removeIf(field -> Presence.isOnlyWitness(root, field));
+        return shown(root, List.of(), fields);
     }
 
     private static Map<?, ?> shown(Document root, List<String> path, Map<?, ?> fields) {

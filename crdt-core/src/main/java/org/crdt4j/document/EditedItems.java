@@ -8,6 +8,7 @@ import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.map.KeyRole;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.sequence.KeyOrder;
 
@@ -25,7 +26,8 @@ public final class EditedItems {
     }
 
     /**
-     * Returns a store that adds the items which a delta edits in a list, with no other field than their ids. It is empty for other stores.
+     * Returns a store that adds the items which a delta edits in a list, with no other field than their ids. For another document, it adds
+     * the edited fields, which would otherwise be read as the remainder of a removal.
      *
      * @param edits a store within the delta
      * @param whole the store at the same place of the object, which has the delta
@@ -33,7 +35,7 @@ public final class EditedItems {
     @SuppressWarnings("unchecked") // only the store of a document has the field with the order
     public DotStore<?> outline(DotStore<?> edits, DotStore<?> whole) {
         if (!(whole instanceof DotMap<?, ?> fields) || !fields.containsKey(StoredItems.ORDER)) {
-            return edits.bottom();
+            return additionsFor(edits);
         }
         DotMap<Field, KeyStore<FieldStore>> store = (DotMap<Field, KeyStore<FieldStore>>) whole;
         Document list = new Document(contexts.get());
@@ -57,5 +59,22 @@ public final class EditedItems {
                     });
         }
         return outline.state().store();
+    }
+
+    private DotStore<?> additionsFor(DotStore<?> edits) {
+        Document outline = new Document(writer);
+        if (edits instanceof DotMap<?, ?> fields) {
+            fields.forEach((key, store) -> {
+                if (key instanceof Field field
+                        && store instanceof KeyStore<?> entry
+                        && !KeyRole.WRITTEN.isIn(entry)
+                        && !FieldObject.type(field.kind())
+                                .over(writer, (FieldStore) entry.child())
+                                .isVacant()) {
+                    outline.updateField(field, unchanged -> {});
+                }
+            });
+        }
+        return outline.isVacant() ? edits.bottom() : outline.state().store();
     }
 }

@@ -116,21 +116,11 @@ final class FieldForm {
 
     /**
      * Returns the value of the fields with some names in some documents. Usually there is one of each, see {@link SplitField}.
-     *
-     * @return the value, which may be {@link Refused}; empty if it is absent, or has a constant or a class that this version does not have
      */
-    Optional<Object> read(List<Document> documents, List<String> names, int depth) {
+    Read read(List<Document> documents, List<String> names, int depth) {
         return compound != null
                 ? compound.read(any -> liveIn(documents, names, any), names.get(0), depth)
                 : valueOfAll(liveIn(documents, names, kind), names.get(0), depth);
-    }
-
-    /** Like {@link #read(List, List, int)}, for a nested record that cannot be absent. It is read even if a removal has left only a part. */
-    Optional<Object> readRequired(List<Document> documents, List<String> names, int depth) {
-        List<Document> stored = documentsIn(documents, names);
-        return stored.isEmpty()
-                ? read(documents, names, depth)
-                : Optional.of(nested().readOrRefusal(stored, depth + 1));
     }
 
     private static List<Object> liveIn(List<Document> documents, List<String> names, Kind kind) {
@@ -154,7 +144,7 @@ final class FieldForm {
     }
 
     /** Like {@link #read(List, List, int)}, for the fields at some places. */
-    Optional<Object> read(List<Place> places) {
+    Read read(List<Place> places) {
         String name = places.get(0).toString();
         int depth = places.get(0).names().size();
         return compound != null
@@ -172,6 +162,15 @@ final class FieldForm {
         return !fields.isEmpty() && fields.stream().allMatch(field -> ((CausalCrdt<?, ?>) field).isVacant());
     }
 
+    /** Returns whether the fields may have been written as a default: a set, or a register with an initial value. */
+    boolean mayBeDefaultIn(List<Document> documents, List<String> names) {
+        return kind == Kind.SET
+                || (kind == Kind.REGISTER
+                        && storedIn(documents, names, kind).stream()
+                                .map(SplitField::timeOf)
+                                .allMatch(Place.INITIAL_TIME::equals));
+    }
+
     /** Returns the nested documents with some names in some documents. */
     static List<Document> documentsIn(List<Document> documents, List<String> names) {
         return storedIn(documents, names, Kind.DOCUMENT).stream()
@@ -184,16 +183,17 @@ final class FieldForm {
     }
 
     /** Returns the value of some live fields of this kind. */
-    Optional<Object> valueOfAll(List<Object> fields, String name, int depth) {
+    Read valueOfAll(List<Object> fields, String name, int depth) {
         if (fields.isEmpty()) {
-            return Optional.empty();
+            return Read.None.ABSENT;
         }
         if (kind != Kind.DOCUMENT) {
-            return fields.size() == 1 ? valueOf(fields.get(0), name) : new SplitField(this).read(fields, name);
+            return Read.of(fields.size() == 1 ? valueOf(fields.get(0), name) : new SplitField(this).read(fields, name));
         }
         List<Document> documents = fields.stream().map(Document.class::cast).toList();
-        return Optional.of(
-                entries != null ? entries.read(documents, name, depth + 1) : nested().readPart(documents, depth + 1));
+        return entries != null
+                ? new Read.Value(entries.read(documents, name, depth + 1))
+                : new Remainders(nested()).ofNested(documents, depth + 1);
     }
 
     /** Returns the value of a live field that is not a document. */
@@ -223,44 +223,46 @@ final class FieldForm {
         return kind == Kind.DOCUMENT && RecordType.describes(form.type());
     }
 
-    /** Like {@link #compare(List, Object, Object, List)}, for a changed value that may be absent. */
-    void compareOptional(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
-        if (after != null && holdsRecord()) {
-            new OptionalRecord(this, places).compare(before, after, edits);
+    /** Adds the edits that change a value which may have been refused, or may be absent. */
+    void compareRead(List<Place> places, Read before, @Nullable Object after, boolean mayBeAbsent, WritePlan plan) {
+        if (before instanceof Read.Refused && after != null) {
+            nested().compare(Place.pathsOf(places), before, after, plan);
+        } else if (mayBeAbsent && after != null && holdsRecord()) {
+            new OptionalRecord(this, places).compare(before.orNull(), after, plan);
         } else {
-            compare(places, before, after, edits);
+            compare(places, before.comparable(), after, plan);
         }
     }
 
-    /** Like {@link #compare(Place, Object, Object, List)}, for a value that can be in several places; the first has its first name. */
-    void compare(List<Place> places, @Nullable Object read, @Nullable Object after, List<Runnable> edits) {
+    /** Like {@link #compare(Place, Object, Object, WritePlan)}, for a value that can be in several places; the first has its first name. */
+    void compare(List<Place> places, @Nullable Object read, @Nullable Object after, WritePlan plan) {
         boolean isCounted = kind == Kind.COUNTER && after != null && !Contents.areSame(read, after);
-        Object before = isCounted ? uncorrected(places, read, edits) : read;
+        Object before = isCounted ? uncorrected(places, read, plan) : read;
         if (compound != null) {
             if (!Contents.areSame(before, after)) {
-                compound.compare(places, before, after, edits);
+                compound.compare(places, before, after, plan);
             }
         } else if (places.size() == 1) {
-            compare(places.get(0), before, after, edits);
+            compare(places.get(0), before, after, plan);
         } else if (!Contents.areSame(before, after)) {
-            new SplitField(this).compare(places, before, after, edits);
+            new SplitField(this).compare(places, before, after, plan);
         }
     }
 
     /* Returns the count that a write starts from. That is the stored one if a constructor has made another of it. */
-    private static @Nullable Object uncorrected(List<Place> places, @Nullable Object read, List<Runnable> edits) {
+    private static @Nullable Object uncorrected(List<Place> places, @Nullable Object read, WritePlan plan) {
         BigInteger stored = BigInteger.ZERO;
         for (Place place : places) {
             stored = stored.add(place.bigCount());
         }
-        if (stored.equals(big(read)) || !places.get(0).document().comparedCopy().isCurrent()) {
+        if (stored.equals(big(read)) || !plan.isCurrent()) {
             return read;
         }
         if (big(read).signum() != 0) {
             return stored;
         }
         /* A removal cancels the count that the user has not seen once, however many replicas do that. */
-        places.forEach(place -> edits.add(() -> place.removeOnly(Kind.COUNTER)));
+        places.forEach(place -> plan.add(() -> place.removeOnly(Kind.COUNTER)));
         return read;
     }
 
@@ -270,27 +272,27 @@ final class FieldForm {
      * @param before the value that was read, null if the field was absent
      * @param after the new value, null to remove the field
      */
-    void compare(Place place, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+    void compare(Place place, @Nullable Object before, @Nullable Object after, WritePlan plan) {
         if (Contents.areSame(before, after)) {
             return;
         }
         if (after == null) {
-            edits.add(() -> place.removeOnly(kind));
+            plan.add(() -> place.removeOnly(kind));
             return;
         }
         switch (kind) {
-            case REGISTER -> edits.add(register(place, after));
-            case MULTI_VALUE -> edits.add(multiValue(place, (Set<?>) after));
+            case REGISTER -> plan.add(register(place, after));
+            case MULTI_VALUE -> plan.add(multiValue(place, (Set<?>) after));
             case COUNTER -> {
                 long amount = Exact.toLong(big(after).subtract(big(before)));
-                edits.add(() -> place.increment(amount));
+                plan.add(() -> place.increment(amount));
             }
-            case SET -> set(place, before == null ? Set.of() : (Set<?>) before, (Set<?>) after, edits);
+            case SET -> set(place, before == null ? Set.of() : (Set<?>) before, (Set<?>) after, plan);
             case LIST, MOVABLE_LIST ->
-                edits.add(list(place, before == null ? List.of() : (List<?>) before, (List<?>) after));
-            case TEXT, RICH_TEXT -> edits.add(text(place, before == null ? "" : (String) before, (String) after));
-            case FLAG -> edits.add(Boolean.TRUE.equals(after) ? place::enable : place::disable);
-            case DOCUMENT -> document(List.of(place), before, after, edits);
+                plan.add(list(place, before == null ? List.of() : (List<?>) before, (List<?>) after));
+            case TEXT, RICH_TEXT -> plan.add(text(place, before == null ? "" : (String) before, (String) after));
+            case FLAG -> plan.add(Boolean.TRUE.equals(after) ? place::enable : place::disable);
+            case DOCUMENT -> document(List.of(place), before, after, plan);
         }
     }
 
@@ -341,7 +343,7 @@ final class FieldForm {
         return () -> place.assignMultiValue(stored);
     }
 
-    private void set(Place place, Set<?> before, Set<?> after, List<Runnable> edits) {
+    private void set(Place place, Set<?> before, Set<?> after, WritePlan plan) {
         List<Object> added = new ArrayList<>();
         for (Object element : after) {
             if (element == null || !before.contains(element)) {
@@ -359,9 +361,9 @@ final class FieldForm {
         }
         for (Object stored : StoredParts.of(form, replaced, added)) {
             form.admit(place.document(), stored);
-            edits.add(() -> place.add(stored));
+            plan.add(() -> place.add(stored));
         }
-        replaced.forEach(stored -> edits.add(() -> place.remove(stored)));
+        replaced.forEach(stored -> plan.add(() -> place.remove(stored)));
     }
 
     /* A hidden item is in neither copy, so the edit keeps it like an item that has arrived since. */
@@ -390,26 +392,28 @@ final class FieldForm {
                 : () -> place.updateRichText(rich -> rich.edit(before, after));
     }
 
-    void document(List<Place> places, @Nullable Object before, Object after, List<Runnable> edits) {
+    void document(List<Place> places, @Nullable Object before, Object after, WritePlan plan) {
         Place place = places.get(0);
         if (before == null) {
-            edits.add(() -> place.touch(Kind.DOCUMENT));
+            plan.add(() -> place.touch(Kind.DOCUMENT));
         }
         if (entries != null) {
-            entries.compare(places, before == null ? Map.of() : (Map<?, ?>) before, (Map<?, ?>) after, edits);
+            entries.compare(places, before == null ? Map.of() : (Map<?, ?>) before, (Map<?, ?>) after, plan);
             return;
         }
-        Object old = before != null ? before : nested().absent(place.names().size() + 1);
-        nested().compareAll(place.document(), Place.pathsOf(places), old, after, edits);
+        Read old = before != null
+                ? new Read.Value(before)
+                : nested().absent(place.names().size() + 1);
+        nested().compare(Place.pathsOf(places), old, after, plan);
     }
 
     /** Adds the edits that write the initial value of a register, or those of a record's registers. Any other write of them wins. */
-    void initialize(Place place, Object value, List<Runnable> edits) {
+    void initialize(Place place, Object value, WritePlan plan) {
         if (kind == Kind.REGISTER) {
             Object stored = form.stored(value);
-            edits.add(() -> place.assignInitial(stored));
+            plan.add(() -> place.assignInitial(stored));
         } else if (kind == Kind.DOCUMENT && entries == null) {
-            nested().initialize(place, value, edits);
+            nested().initialize(place, value, plan);
         }
     }
 }

@@ -2,7 +2,6 @@
 package org.crdt4j.document;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +18,7 @@ record FormerRegister(FieldForm declared, FieldForm register, boolean staysRegis
         implements CompoundForm {
 
     @Override
-    public Optional<Object> read(Function<Kind, List<Object>> fields, String name, int depth) {
+    public Read read(Function<Kind, List<Object>> fields, String name, int depth) {
         List<Object> own = fields.apply(declared.kind());
         List<Object> former = fields.apply(Kind.REGISTER);
         if (!former.isEmpty() && !staysRegister) {
@@ -32,7 +31,7 @@ record FormerRegister(FieldForm declared, FieldForm register, boolean staysRegis
     }
 
     @Override
-    public void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+    public void compare(List<Place> places, @Nullable Object before, @Nullable Object after, WritePlan plan) {
         boolean isRegister = (staysRegister || register.isAt(places)) && !declared.isAt(places);
         if (isRegister && staysRegister) {
             advice.once(
@@ -42,13 +41,13 @@ record FormerRegister(FieldForm declared, FieldForm register, boolean staysRegis
                             + " write its type out once none of them runs, or @MergeAs(Kind.REGISTER) if that is intended");
         }
         if (after == null || isRegister) {
-            register.compare(places, before, after, edits);
+            register.compare(places, before, after, plan);
         }
         if (!isRegister) {
             if (before == null && declared.kind() == Kind.SET) {
-                edits.add(() -> places.get(0).touch(Kind.SET)); // an empty set writes nothing else
+                plan.add(() -> places.get(0).touch(Kind.SET)); // an empty set writes nothing else
             }
-            declared.compare(places, before, after, edits);
+            declared.compare(places, before, after, plan);
         }
     }
 }

@@ -1,60 +1,127 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.map.KeyStore;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the nested records and the items that a record leaves out because they are {@link Refused}. Takes time for the whole document. */
+/** Finds the outermost nested records and items that a record leaves out. Takes time for the whole document. */
 final class HiddenParts {
 
-    private final Map<Path, Refused> found = new LinkedHashMap<>();
+    private record Part(List<Place> places, Policy<?> policy, Read read, boolean isItem) {
 
-    private HiddenParts() {}
-
-    /** Returns the outermost hidden parts in some components of a document's record, by the paths of their fields. */
-    static Map<Path, Refused> in(List<Component> components, Document root) {
-        HiddenParts parts = new HiddenParts();
-        parts.inRecord(components, List.of(root), List.of());
-        return parts.found;
-    }
-
-    private void inRecord(List<Component> components, List<Document> documents, List<String> path) {
-        for (Component component : components) {
-            inField(component.field(), documents, component.storedNames(), component::hides, path);
+        Path path() {
+            return new Path(places.get(0).names(), Kind.DOCUMENT);
         }
     }
 
-    private void inField(
-            FieldForm form, List<Document> parents, List<String> names, Predicate<Refused> hides, List<String> above) {
-        List<Document> documents = form.kind() == Kind.DOCUMENT ? FieldForm.documentsIn(parents, names) : List.of();
-        if (documents.isEmpty()) {
+    private final Document root;
+    private final List<Part> found = new ArrayList<>();
+
+    private HiddenParts(List<Component> components, Document root) {
+        this.root = root;
+        inRecord(components, List.of(List.of()));
+    }
+
+    /** Returns the reason of each part, except for removed items. Only a refusal has a cause. */
+    static Map<Path, IllegalStateException> reasonsIn(Policy<?> policy, Document root) {
+        Map<Path, IllegalStateException> reasons = new LinkedHashMap<>();
+        for (Part part : new HiddenParts(policy.components(), root).found) {
+            if (part.read instanceof Read.Refused refused) {
+                reasons.put(part.path(), refused.reason());
+            } else if (!part.isItem) {
+                reasons.put(part.path(), new IllegalStateException(RefusalMessage.ofRemainder(part.policy)));
+            }
+        }
+        return reasons;
+    }
+
+    /** Returns the content of the refused parts in some components. */
+    static Map<Path, ?> refusedIn(List<Component> components, Document root) {
+        Map<Path, @Nullable Object> contents = new LinkedHashMap<>();
+        new HiddenParts(components, root).found.forEach(part -> contents.put(part.path(), part.read.comparable()));
+        contents.values().removeIf(Objects::isNull);
+        return contents;
+    }
+
+    static void clearRemainders(Policy<?> policy, Document root) {
+        new HiddenParts(policy.components(), root)
+                .found.stream()
+                        .filter(part -> part.read == Read.None.REMOVED)
+                        .forEach(part -> part.places.forEach(place -> place.removeOnly(Kind.DOCUMENT)));
+    }
+
+    /** Returns whether a nested document without a dot has content, which is much quicker to find out than the parts. */
+    @SuppressWarnings("unchecked") // the store of a nested document
+    static boolean mayHaveRemainders(DotMap<Field, KeyStore<FieldStore>> store) {
+        boolean[] isFound = {false};
+        store.forEach(new BiConsumer<Field, KeyStore<FieldStore>>() {
+            private boolean isRemoved;
+
+            @Override
+            public void accept(Field field, KeyStore<FieldStore> key) {
+                boolean isInRemoved = isRemoved;
+                isFound[0] |= isInRemoved && !key.alive().isEmpty();
+                if (field.kind() == Kind.DOCUMENT && !isFound[0]) {
+                    isRemoved |= key.alive().isEmpty();
+                    ((DotMap<Field, KeyStore<FieldStore>>) key.child().content()).forEach(this);
+                    isRemoved = isInRemoved;
+                }
+            }
+        });
+        return isFound[0];
+    }
+
+    private void inRecord(List<Component> components, List<List<String>> paths) {
+        components.forEach(component -> inField(component.field(), paths, component.storedNames(), component::hides));
+    }
+
+    private void inField(FieldForm form, List<List<String>> parents, List<String> names, Predicate<Read> hides) {
+        if (form.kind() != Kind.DOCUMENT || parents.get(0).size() == Document.MAX_DEPTH) {
             return;
         }
-        List<String> path =
-                Stream.concat(above.stream(), Stream.of(names.get(0))).toList();
+        List<Place> places = Place.all(root, parents, names);
+        List<List<String>> paths = Place.pathsOf(places);
+        List<Document> documents = Place.documentsAt(root, paths);
         MapForm entries = form.entries();
         if (entries != null) {
             for (Object key : entries.keysIn(documents, names.get(0))) {
-                inField(entries.values(), documents, entries.keys().namesOf(key), any -> true, path);
+                inField(entries.values(), paths, entries.keys().namesOf(key), read -> read.orNull() == null);
             }
         } else if (form.compound() instanceof ListForm list) {
-            documents.forEach(items -> inList(list, items, path));
-        } else if (form.nested().readPart(documents, path.size() + 1) instanceof Refused refused
-                && hides.test(refused)) {
-            found.put(new Path(path, Kind.DOCUMENT), refused);
-        } else {
-            inRecord(form.nested().components(), documents, path);
+            places.forEach(place -> place.live(Kind.DOCUMENT)
+                    .ifPresent(items -> inList(list.item().nested(), place, (Document) items)));
+        } else if (!documents.isEmpty()) {
+            Read read = new Remainders(form.nested())
+                    .ofNested(documents, paths.get(0).size() + 1);
+            visit(new Part(places, form.nested(), read, false), hides.test(read));
         }
     }
 
-    private void inList(ListForm list, Document items, List<String> path) {
+    private void inList(Policy<?> policy, Place list, Document items) {
+        boolean isList = items.field(StoredItems.ORDER).isPresent(); // the entries of a former map are no removed items
         for (String name : StoredItems.namesIn(items)) {
-            if (FieldForm.documentsIn(List.of(items), List.of(name)).stream().anyMatch(StoredItems::isItem)) {
-                inField(list.item(), List.of(items), List.of(name), any -> true, path);
+            for (Document item : FieldForm.documentsIn(List.of(items), List.of(name))) {
+                Read read = new Remainders(policy).ofItem(item, list.names().size() + 2);
+                if (read != Read.None.REMOVED || (isList && item.lacksDot())) {
+                    visit(new Part(List.of(list.at(name)), policy, read, true), read.orNull() == null);
+                }
             }
+        }
+    }
+
+    private void visit(Part part, boolean isHidden) {
+        if (isHidden) {
+            found.add(part);
+        } else {
+            inRecord(part.policy.components(), Place.pathsOf(part.places));
         }
     }
 }

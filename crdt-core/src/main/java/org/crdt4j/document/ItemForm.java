@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.crdt4j.error.IncompatibleTypeException;
-import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,24 +68,24 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
         return named;
     }
 
-    /** Returns the item that a document holds, which may be {@link Refused}; empty if it is only the remainder of a removed one. */
-    Optional<Object> read(Document fields, String name, int depth) {
-        if (!StoredItems.isItem(fields)) {
-            return Optional.empty();
-        }
-        Object item = record.nested().readOrRefusal(List.of(fields), depth + 1);
-        if (!(item instanceof Refused) && (id.get(item) == null || !nameOf(item).equals(name))) {
+    /** Reads the item with a name in the document of a list. */
+    Read read(Document list, String name, int depth) {
+        Read read = list.field(new Field(name, Kind.DOCUMENT))
+                .map(fields -> new Remainders(record.nested()).ofItem((Document) fields, depth + 2))
+                .orElse(Read.None.ABSENT);
+        Object item = read.orNull();
+        if (item != null && (id.get(item) == null || !nameOf(item).equals(name))) {
             throw new IncompatibleTypeException("the item " + name + " of a list has " + id.get(item) + " as " + id
                     + ": the id of a list cannot change, and a new name of it has to be declared in a ClassHistory");
         }
-        return Optional.of(item);
+        return read;
     }
 
-    /** Like {@link #read(Document, String, int)}, for the item with a name in a list. */
-    Optional<Object> read(Place list, String name) {
-        Place place = list.at(name);
-        return place.live(Kind.DOCUMENT)
-                .flatMap(fields -> read((Document) fields, name, place.names().size()));
+    /** Like {@link #read(Document, String, int)}, for the list at a place. */
+    Read read(Place list, String name) {
+        return list.live(Kind.DOCUMENT)
+                .map(fields -> read((Document) fields, name, list.names().size()))
+                .orElse(Read.None.ABSENT);
     }
 
     /**
@@ -96,38 +93,18 @@ record ItemForm(FieldForm record, Component id, KeyForm names) {
      *
      * @param before the item as it was read, null for a new one
      */
-    void compare(StoredItems stored, String name, @Nullable Object before, Object after, List<Runnable> edits) {
+    void compare(StoredItems stored, String name, @Nullable Object before, Object after, WritePlan plan) {
         Place place = stored.list().at(name);
         if (before != null) {
-            record.compare(place, before, after, edits);
-        } else if (!stored.has(name)) {
-            add(place, after, edits);
-        } else if (new OptionalRecord(record, List.of(place)).replacesHidden(after, edits)) {
-            edits.add(() -> place.at(StoredItems.ADDED.name()).assignMultiValue(id.storedName()));
-        } else if (!Contents.areSame(read(stored.list(), name), Optional.of(after))) {
-            record.compare(
-                    place, null, after, edits); // the id has arrived since, so this merges like a concurrent addition
+            record.compare(place, before, after, plan);
+            return;
         }
-    }
-
-    private void add(Place place, Object item, List<Runnable> edits) {
-        Place added = place.at(StoredItems.ADDED.name());
-        List<Runnable> fields = editsOfNew(place, item);
-        if (place.has(Kind.DOCUMENT)) {
-            /* The remainder of a removed item is no part of the new one. The edits depend on what is stored, so they are found again. */
-            edits.add(() -> {
-                place.removeOnly(Kind.DOCUMENT);
-                editsOfNew(place, item).forEach(Runnable::run);
-            });
-        } else {
-            edits.addAll(fields);
+        Read present = read(stored.list(), name);
+        if (!present.is(after)) {
+            new OptionalRecord(record, List.of(place)).add(present, after, plan);
         }
-        edits.add(() -> added.assignMultiValue(id.storedName()));
-    }
-
-    private List<Runnable> editsOfNew(Place place, Object item) {
-        List<Runnable> edits = new ArrayList<>();
-        record.compare(place, null, item, edits);
-        return edits;
+        if (present instanceof Read.None) {
+            plan.add(() -> place.at(StoredItems.ADDED.name()).assignMultiValue(id.storedName()));
+        }
     }
 }

@@ -20,9 +20,8 @@ record KeptItems(SharedList items, Map<String, Integer> positions) {
 
     /** Reads a list, and takes its unchanged items from an earlier result. */
     static KeptItems of(Document list, ItemForm form, int depth, @Nullable KeptItems earlier, Set<Field> changed) {
-        Function<String, Optional<Object>> reader = name -> list.field(new Field(name, Kind.DOCUMENT))
-                .flatMap(fields -> form.read((Document) fields, name, depth + 1))
-                .filter(item -> !(item instanceof Refused));
+        Function<String, Optional<Object>> reader =
+                name -> Optional.ofNullable(form.read(list, name, depth).orNull());
         KeptItems edited = earlier == null ? null : earlier.withEdits(changed, reader);
         if (edited != null) {
             return edited;

@@ -63,4 +63,8 @@ public enum Kind {
         }
         return Optional.empty();
     }
+
+    boolean isRegister() {
+        return this == REGISTER || this == MULTI_VALUE;
+    }
 }

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 record KotlinDefault(RecordType owner, RecordPart part) {
 
-    /** What is read from an absent field, until the constructor has replaced it. */
-    static final Object PENDING = new Object();
-
     /** Returns whether the default has a value, given the other components of a record. */
     boolean isEqualTo(@Nullable Object value, Object record) {
         try {

@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
@@ -49,35 +50,38 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
     }
 
     @Override
-    public Optional<Object> read(Function<Kind, List<Object>> fields, String name, int depth) {
+    public Read read(Function<Kind, List<Object>> fields, String name, int depth) {
         ItemForm form = items();
         List<Object> lists = fields.apply(Kind.DOCUMENT);
         Optional<List<?>> values = wholeValues(fields, name, depth);
         if (lists.isEmpty()) {
-            return values.map(Object.class::cast);
+            return Read.of(values);
         }
         if (lists.size() == 1 && values.isEmpty() && !item.hasMutableValues()) {
             Document list = (Document) lists.get(0);
             KeptItems kept =
                     KeptReads.of(list, this, (earlier, changed) -> KeptItems.of(list, form, depth, earlier, changed));
             if (!kept.items().isEmpty() && !item.hasMutableValues()) { // this read may have met the first mutable item
-                return Optional.of(Collections.unmodifiableList(kept.items()));
+                return new Read.Value(Collections.unmodifiableList(kept.items()));
             }
         }
-        Map<String, Object> items = itemsOf(form, lists, depth);
-        values.ifPresent(all -> all.forEach(value -> items.putIfAbsent(form.nameOf(value), value)));
-        items.values().removeIf(Refused.class::isInstance);
-        return Optional.of(List.copyOf(items.values()));
+        Map<String, Read> items = itemsOf(form, lists, depth);
+        values.ifPresent(all -> all.forEach(value -> items.putIfAbsent(form.nameOf(value), new Read.Value(value))));
+        return new Read.Value(List.copyOf(items.values().stream()
+                .map(Read::orNull)
+                .filter(Objects::nonNull)
+                .toList()));
     }
 
-    private Map<String, Object> itemsOf(ItemForm form, List<Object> lists, int depth) {
-        Map<String, Object> items = new LinkedHashMap<>();
+    private Map<String, Read> itemsOf(ItemForm form, List<Object> lists, int depth) {
+        Map<String, Read> items = new LinkedHashMap<>();
         for (Object live : lists) {
             Document list = (Document) live;
             for (String name : StoredItems.namesIn(list)) {
-                list.field(new Field(name, Kind.DOCUMENT))
-                        .flatMap(fields -> form.read((Document) fields, name, depth + 1))
-                        .ifPresent(record -> items.putIfAbsent(name, record));
+                Read read = form.read(list, name, depth);
+                if (!(read instanceof Read.None)) {
+                    items.putIfAbsent(name, read);
+                }
             }
             if (items.isEmpty() && list.field(StoredItems.ORDER).isEmpty()) {
                 advice.once(
@@ -98,7 +102,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
                         "is stored as a " + kind
                                 + " in a document, so its items there merge as whole values: call convert() of"
                                 + " its RecordList at one replica, once no older version of the record writes it");
-                Object shown = formerForm(kind).valueOfAll(stored, name, depth).orElse(null);
+                Object shown = formerForm(kind).valueOfAll(stored, name, depth).orNull();
                 if (!(shown instanceof List<?> values) || values.size() < sizeOf(stored.get(0))) {
                     throw new IncompatibleTypeException(
                             "the field " + name + " holds items as whole values that cannot be" + " read here: keep "
@@ -117,10 +121,10 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
     }
 
     @Override
-    public void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+    public void compare(List<Place> places, @Nullable Object before, @Nullable Object after, WritePlan plan) {
         if (after == null) {
-            remove(places, List.of(Kind.DOCUMENT), edits);
-            remove(places, FORMER_KINDS, edits);
+            remove(places, List.of(Kind.DOCUMENT), plan);
+            remove(places, FORMER_KINDS, plan);
             return;
         }
         ItemForm form = items();
@@ -128,20 +132,19 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         if (former.isEmpty()
                 && places.size() == 1
                 && before instanceof List<?> read
-                && compareInPlace(form, places, read, (List<?>) after, edits)) {
+                && compareInPlace(form, places, read, (List<?>) after, plan)) {
             return;
         }
         Map<String, Object> wanted = form.byUniqueName(places.get(0), (List<?>) after);
         if (former.isPresent() && !item.isAt(places)) {
-            formerForm(former.get()).compare(places, before, after, edits);
+            formerForm(former.get()).compare(places, before, after, plan);
         } else {
-            write(form, places, form.byName(before), wanted, edits);
+            write(form, places, form.byName(before), wanted, plan);
         }
     }
 
     /* If the ids and their order are the same, this adds the edits of the changed items. It spends one comparison on each of the others. */
-    private boolean compareInPlace(
-            ItemForm form, List<Place> places, List<?> before, List<?> after, List<Runnable> edits) {
+    private boolean compareInPlace(ItemForm form, List<Place> places, List<?> before, List<?> after, WritePlan plan) {
         if (before.size() != after.size()) {
             return false;
         }
@@ -157,33 +160,29 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
                 wanted.put(form.nameOf(now), now);
             }
         }
-        write(form, places, read, wanted, edits);
+        write(form, places, read, wanted, plan);
         return true;
     }
 
     /** Adds the edits that store the whole values of a list as items. */
-    void convert(Place place, List<Runnable> edits) {
+    void convert(Place place, WritePlan plan) {
         ItemForm form = items();
         Object shown = shownAt(List.of(place));
-        write(form, List.of(place), form.byName(shown), form.byUniqueName(place, (List<?>) shown), edits);
+        write(form, List.of(place), form.byName(shown), form.byUniqueName(place, (List<?>) shown), plan);
     }
 
     /** Returns the list without its hidden items. */
     Object shownAt(List<Place> places) {
         Place first = places.get(0);
-        return read(
-                        kind -> Place.liveAt(places, kind),
-                        first.toString(),
-                        first.names().size())
-                .orElse(List.of());
+        Read read = read(
+                kind -> Place.liveAt(places, kind),
+                first.toString(),
+                first.names().size());
+        return Objects.requireNonNullElse(read.orNull(), List.of());
     }
 
     private void write(
-            ItemForm form,
-            List<Place> places,
-            Map<String, Object> before,
-            Map<String, Object> after,
-            List<Runnable> edits) {
+            ItemForm form, List<Place> places, Map<String, Object> before, Map<String, Object> after, WritePlan plan) {
         List<Place> lists = new ArrayList<>(places);
         lists.removeIf(place -> !place.has(Kind.DOCUMENT));
         StoredItems stored = new StoredItems(lists.isEmpty() ? places.get(0) : lists.remove(0));
@@ -195,7 +194,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
                             Place.liveAt(lists, Kind.DOCUMENT),
                             stored.list().names().size())
                     .values()
-                    .forEach(Refused::accepted);
+                    .forEach(Read::orThrow);
             form.byName(shownAt(places)).forEach((name, present) -> {
                 /* an item that is stored elsewhere is written as a new one, unless this write removes it */
                 if (!stored.has(name) && Contents.areSame(before.remove(name), after.get(name))) {
@@ -203,15 +202,15 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
                 }
             });
         }
-        MovedItems.note(this, before.keySet(), after.keySet(), edits);
-        stored.compare(before, after, (name, old, now, found) -> form.compare(stored, name, old, now, found), edits);
+        plan.movedItems.note(this, places.get(0), before.keySet(), after.keySet());
+        stored.compare(before, after, (name, old, now, found) -> form.compare(stored, name, old, now, found), plan);
         if (takesOver) {
-            remove(lists, List.of(Kind.DOCUMENT), edits);
-            remove(places, FORMER_KINDS, edits);
+            remove(lists, List.of(Kind.DOCUMENT), plan);
+            remove(places, FORMER_KINDS, plan);
         }
     }
 
-    private static void remove(List<Place> places, List<Kind> kinds, List<Runnable> edits) {
-        places.forEach(place -> kinds.forEach(kind -> edits.add(() -> place.removeOnly(kind))));
+    private static void remove(List<Place> places, List<Kind> kinds, WritePlan plan) {
+        places.forEach(place -> kinds.forEach(kind -> plan.add(() -> place.removeOnly(kind))));
     }
 }

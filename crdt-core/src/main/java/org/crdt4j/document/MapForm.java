@@ -42,7 +42,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
             List<String> names = keys.namesOf(key);
             Object kept = Collections.disjoint(changedNames, names) ? earlier.get(key) : null;
             Object value =
-                    kept != null ? kept : values.read(documents, names, depth).orElse(null);
+                    kept != null ? kept : values.read(documents, names, depth).orNull();
             if (value != null && isShown(value)) {
                 entries.put(key, value);
             }
@@ -64,25 +64,23 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
     }
 
     private boolean isShown(@Nullable Object value) {
-        return value != null
-                && !(value instanceof Refused)
-                && (!isQuantities || FieldForm.big(value).signum() > 0);
+        return value != null && (!isQuantities || FieldForm.big(value).signum() > 0);
     }
 
     /** Adds the edits of the keys whose values differ. The map can be stored in several places, see {@link SplitField}. */
-    void compare(List<Place> map, Map<?, ?> before, Map<?, ?> after, List<Runnable> edits) {
+    void compare(List<Place> map, Map<?, ?> before, Map<?, ?> after, WritePlan plan) {
         after.forEach((key, value) -> {
             if (key == null || value == null) {
                 throw new IllegalArgumentException(map.get(0) + " has a null as a key or a value: leave it out");
             }
             Object old = before.get(key);
             if (isShown(value) && !Contents.areSame(old, value)) {
-                put(placesOf(map, key), isShown(old) ? old : null, value, edits);
+                put(placesOf(map, key), isShown(old) ? old : null, value, plan);
             }
         });
         before.forEach((key, old) -> {
             if (isShown(old) && !isShown(after.get(key))) {
-                remove(placesOf(map, key), old, edits);
+                remove(placesOf(map, key), old, plan);
             }
         });
     }
@@ -91,15 +89,15 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
         return Place.all(map.get(0).document(), Place.pathsOf(map), keys.namesOf(key));
     }
 
-    private void put(List<Place> entry, @Nullable Object before, Object after, List<Runnable> edits) {
+    private void put(List<Place> entry, @Nullable Object before, Object after, WritePlan plan) {
         checkName(entry.get(0), before == null, after);
-        if (isQuantities && FieldForm.big(values.read(entry).orElse(null)).signum() < 0) {
+        if (isQuantities && FieldForm.big(values.read(entry).orNull()).signum() < 0) {
             /* Concurrent decrements left a debt that the user has not seen. A removal cancels it once, however many replicas do that. */
-            entry.forEach(place -> edits.add(() -> place.removeOnly(Kind.COUNTER)));
+            entry.forEach(place -> plan.add(() -> place.removeOnly(Kind.COUNTER)));
         } else if (before == null && values.kind() == Kind.SET) {
-            edits.add(() -> entry.get(0).touch(Kind.SET)); // an empty set writes nothing else
+            plan.add(() -> entry.get(0).touch(Kind.SET)); // an empty set writes nothing else
         }
-        values.compareOptional(entry, before, after, edits);
+        values.compareRead(entry, new Read.Value(before), after, true, plan);
     }
 
     /* Released versions would refuse an escaped name, so the two entries that cannot be told from fields of the library are refused. */
@@ -115,18 +113,17 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
     }
 
     /* a change that has arrived since the record was read is kept, as a concurrent one would be */
-    private void remove(List<Place> entry, Object before, List<Runnable> edits) {
-        Object present = values.read(entry).orElse(null);
-        if (present == null || present instanceof Refused) {
+    private void remove(List<Place> entry, Object before, WritePlan plan) {
+        Object present = values.read(entry).orNull();
+        if (present == null) {
             return;
         }
-        if (Contents.areSame(present, before)
-                || entry.get(0).document().comparedCopy().isCurrent()) {
-            values.compare(entry, present, null, edits);
+        if (Contents.areSame(present, before) || plan.isCurrent()) {
+            values.compare(entry, present, null, plan);
         } else if (values.kind() == Kind.COUNTER) {
             BigInteger rest = FieldForm.big(present).subtract(FieldForm.big(before));
             boolean stays = isQuantities ? rest.signum() > 0 : rest.signum() != 0;
-            values.compare(entry, present, stays ? rest : null, edits);
+            values.compare(entry, present, stays ? rest : null, plan);
         }
     }
 }

@@ -1,65 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Finds the items that one write takes from a list and puts into another one. That is no move, and loses concurrent edits of the item. */
+/** Logs that an item is taken from a list and put into another one. That is no move, and loses concurrent edits of the item. */
 final class MovedItems {
 
-    private record Item(Class<?> type, String name) {}
+    private record Step(Class<?> type, String name, boolean isAddition) {}
 
-    /* An edit that changes nothing, and only tells of the others. */
-    private record Note(Item item, Advice list, boolean isAddition) implements Runnable {
-        @Override
-        public void run() {}
+    private record Site(List<String> path, Advice advice) {}
+
+    private final Map<Step, Site> steps = new HashMap<>();
+
+    /** Notes which ids a list gains and loses in a write. */
+    void note(ListForm list, Place place, Set<String> before, Set<String> after) {
+        before.stream().filter(name -> !after.contains(name)).forEach(name -> note(list, place, name, false));
+        after.stream().filter(name -> !before.contains(name)).forEach(name -> note(list, place, name, true));
     }
 
-    /* The last addition and the last removal of single items in one document, with the paths of their lists. */
-    private record Step(Item item, List<String> list) {}
-
-    private @Nullable Step added;
-    private @Nullable Step removed;
-
-    /** Notes that a {@link RecordList} has added or removed an item, and logs if the last opposite step had it in another list. */
+    /** Notes that a {@link RecordList} has added or removed an item. Only the last addition and the last removal are remembered. */
     void noteSingle(ListForm list, Place place, String name, boolean isAddition) {
-        Step step = new Step(new Item(list.item().form().type(), name), place.names());
-        Step opposite = isAddition ? removed : added;
-        if (opposite != null && opposite.item.equals(step.item) && !opposite.list.equals(step.list)) {
-            list.advice().onMovedItem();
-        }
-        if (isAddition) {
-            added = step;
-        } else {
-            removed = step;
-        }
+        steps.keySet().removeIf(step -> step.isAddition == isAddition);
+        note(list, place, name, isAddition);
     }
 
-    /** Notes among the edits of a list which ids it gains and loses. */
-    static void note(ListForm list, Set<String> before, Set<String> after, List<Runnable> edits) {
+    private void note(ListForm list, Place place, String name, boolean isAddition) {
         Class<?> type = list.item().form().type();
-        before.stream()
-                .filter(name -> !after.contains(name))
-                .forEach(name -> edits.add(new Note(new Item(type, name), list.advice(), false)));
-        after.stream()
-                .filter(name -> !before.contains(name))
-                .forEach(name -> edits.add(new Note(new Item(type, name), list.advice(), true)));
-    }
-
-    /** Logs once for each list that the edits of a write add an item to it which they remove elsewhere. */
-    static void logAnyIn(List<Runnable> edits) {
-        Set<Item> removed = new HashSet<>();
-        for (Runnable edit : edits) {
-            if (edit instanceof Note note && !note.isAddition) {
-                removed.add(note.item);
-            }
-        }
-        for (Runnable edit : edits) {
-            if (edit instanceof Note note && note.isAddition && removed.contains(note.item)) {
-                note.list.onMovedItem();
-            }
+        steps.put(new Step(type, name, isAddition), new Site(place.names(), list.advice()));
+        Site opposite = steps.get(new Step(type, name, !isAddition));
+        if (opposite != null && !opposite.path.equals(place.names())) {
+            (isAddition ? list.advice() : opposite.advice).onMovedItem();
         }
     }
 }

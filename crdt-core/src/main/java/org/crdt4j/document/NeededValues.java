@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.lang.reflect.InvocationTargetException;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
@@ -16,71 +21,115 @@ record NeededValues(Policy<?> policy) {
 
     /**
      * Refuses to write a record over a hidden one that only lacks a value here, and may be whole for another version. A write that keeps all
-     * stored values is allowed.
+     * stored values is allowed. So is the replacement of a whole document in Java, unless a newer version has written the hidden record.
      *
      * @param where names the hidden record
      */
-    void checkReplaceable(Object where, Refused hidden, Object record) {
-        int index = firstLacking(hidden, record);
-        if (index >= 0 && !keepsAll(hidden, record)) {
+    void checkReplaceable(Object where, Read.Refused hidden, Object record, WritePlan plan) {
+        boolean isIntended = plan.purpose == WritePlan.Purpose.REPLACEMENT
+                && RecordType.isRecord(policy.type())
+                && !hidden.hasUnknownValue();
+        Optional<Component> lacking = isIntended ? Optional.empty() : firstLacking(hidden, record);
+        if (lacking.isPresent() && !keepsAll(hidden, record)) {
             throw new IllegalStateException(
-                    where + " holds a record that is hidden because "
-                            + policy.components().get(index)
+                    where + " holds a record that is hidden because " + lacking.get()
                             + " has no value that this version can read, and the write would replace it. Give that component a"
                             + " default, or first remove the record by its path or delete the document",
                     hidden.reason());
         }
     }
 
-    /* Returns the position of the first component that lacks a needed value at any depth, or -1. */
-    private int firstLacking(Refused hidden, Object record) {
-        for (int index = 0; index < hidden.content().size(); index++) {
-            Component component = policy.components().get(index);
-            Object value = component.get(record);
-            if (hidden.content().get(index) instanceof Refused inner
-                    ? value != null && new NeededValues(component.nested()).firstLacking(inner, value) >= 0
-                    : hidden.lacking().get(index) && isNeeded(component, record)) {
-                return index;
-            }
-        }
-        return -1;
+    private Stream<Component> at(BitSet positions) {
+        return positions.stream().mapToObj(policy.components()::get);
     }
 
-    private boolean keepsAll(Refused hidden, Object record) {
-        for (int index = 0; index < hidden.content().size(); index++) {
-            Component component = policy.components().get(index);
-            Object old = hidden.content().get(index);
-            Object value = component.get(record);
-            boolean isKept = old instanceof Refused inner
-                    ? value != null && new NeededValues(component.nested()).keepsAll(inner, value)
-                    : Contents.areSame(old, value);
-            if (hidden.stored().get(index) && !isKept) {
-                return false;
-            }
-        }
-        return true;
+    /* Returns the first component that lacks a needed value at any depth. */
+    private Optional<Component> firstLacking(Read.Refused hidden, @Nullable Object record) {
+        return policy.components().stream()
+                .filter(component -> record != null
+                        && (policy.valueOf(component, hidden) instanceof Read.Refused inner
+                                ? new NeededValues(component.nested())
+                                        .firstLacking(inner, component.contentIn(record))
+                                        .isPresent()
+                                : at(hidden.lacking()).anyMatch(component::equals) && isNeeded(component, record)))
+                .findFirst();
     }
 
-    /** Returns whether the constructor refuses an absent field of a component beside the other components of a valid record. */
-    boolean isNeeded(Component component, Object record) {
-        Object absent = component.withoutKotlinDefault(0);
-        if (absent instanceof Refused || (absent == null && component.excludesNull())) {
-            return true;
-        }
-        if (Contents.areSame(absent, component.get(record))) {
-            return false;
-        }
-        List<Component> components = policy.components();
-        @Nullable Object[] arguments = new @Nullable Object[components.size()];
-        for (int index = 0; index < arguments.length; index++) {
-            Component each = components.get(index);
-            arguments[index] = each.argumentOf(each.equals(component) ? absent : each.get(record));
-        }
-        try {
-            RecordType.of(policy.type()).construct(arguments);
-            return false;
-        } catch (InvocationTargetException refused) {
-            return true;
-        }
+    private boolean keepsAll(Read.Refused hidden, @Nullable Object record) {
+        return at(hidden.stored())
+                .allMatch(component -> record != null
+                        && (policy.valueOf(component, hidden) instanceof Read.Refused inner
+                                ? new NeededValues(component.nested()).keepsAll(inner, component.contentIn(record))
+                                : policy.valueOf(component, hidden).is(component.get(record))));
+    }
+
+    /** Returns whether a result is a data class without the field of a property that cannot be null, at any depth. */
+    boolean lacksProperty(Read read) {
+        return read instanceof Read.Refused hidden
+                && policy.components().stream()
+                        .anyMatch(component -> policy.valueOf(component, hidden) instanceof Read.Refused inner
+                                ? new NeededValues(component.nested()).lacksProperty(inner)
+                                : component.excludesNull()
+                                        && policy.valueOf(component, hidden).is(null)
+                                        && at(hidden.lacking()).anyMatch(component::equals)
+                                        && at(hidden.stored()).noneMatch(component::equals));
+    }
+
+    /**
+     * Returns the oldest needed field that a write leaves unchanged. Release 0.5.0 recognises a deletion only if the edit leaves such a field
+     * behind, and would otherwise throw in {@code find}.
+     */
+    Optional<Field> unchangedField(Document root, Read before, Object after) {
+        Function<Component, Optional<Field>> field =
+                component -> component.fieldsIn(root).findFirst();
+        return policy.components().stream()
+                .filter(component -> component.lacksDefault()
+                        && policy.valueOf(component, before).is(component.get(after)))
+                .sorted(Comparator.comparing(component -> field.apply(component)
+                        .filter(any -> !component.isRecord())
+                        .flatMap(root::field)
+                        .map(SplitField::timeOf)
+                        .orElse(HybridTimestamp.ZERO)))
+                .filter(component -> isNeeded(component, after))
+                .findFirst()
+                .flatMap(field);
+    }
+
+    /* Returns whether the constructor refuses an absent field of a component beside the other components of a valid record. */
+    private boolean isNeeded(Component component, Object record) {
+        Read absent = component.withoutKotlinDefault(0);
+        return absent instanceof Read.Refused
+                || (absent.is(null) && component.excludesNull())
+                || (!absent.is(component.get(record))
+                        && without(component, record).isEmpty());
+    }
+
+    private Optional<Object> without(Component component, Object record) {
+        return policy.construct(policy.components().stream()
+                .map(each ->
+                        each.equals(component) ? each.withoutKotlinDefault(0).orNull() : each.get(record))
+                .toList());
+    }
+
+    /** Returns whether the constructor supplies a value for a component whose field is absent, beside the other stored components. */
+    boolean supplies(Component component, List<Document> documents, @Nullable Object value) {
+        Object record = component.isRecord() || value == null || !RecordType.isRecord(policy.type())
+                ? null
+                : policy.read(documents, 1).orNull();
+        return record != null
+                && without(component, record)
+                        .filter(built -> Contents.areSame(component.contentIn(built), value))
+                        .isPresent();
+    }
+
+    /** Reads a component, and takes a stored default of the constructor for an absent field. Storing it is then no change for a rule. */
+    Read readUnlessSupplied(Component component, List<Document> documents) {
+        Read read = component.read(documents, 1);
+        Read absent = component.read(List.of(), 1);
+        boolean isSupplied = !absent.is(read.orNull())
+                && absent.is(component.withoutKotlinDefault(1).orNull())
+                && component.field().mayBeDefaultIn(documents, component.storedNames())
+                && supplies(component, documents, component.content(read.orNull()));
+        return isSupplied ? absent : read;
     }
 }

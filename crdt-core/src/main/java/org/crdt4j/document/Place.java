@@ -13,6 +13,7 @@ import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -154,6 +155,20 @@ public final class Place {
 
     boolean has(Kind kind) {
         return live(kind).isPresent();
+    }
+
+    /** Returns whether no field with this name has content. */
+    boolean isVacant() {
+        return kinds().stream()
+                .map(kind -> (CausalCrdt<?, ?>) live(kind).orElseThrow())
+                .allMatch(field -> field instanceof Document nested
+                        ? !nested.keys().iterator().hasNext()
+                        : field.isVacant());
+    }
+
+    boolean isInNewDocument() {
+        return documentsAt(document, List.of(names.subList(0, names.size() - 1))).stream()
+                .allMatch(Document::isVacant);
     }
 
     Document document() {
@@ -347,7 +362,8 @@ public final class Place {
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the counter is then unchanged
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> increment(long amount) {
-        return document.updateAt(names, Kind.COUNTER, (ResettableCounter counter) -> counter.increment(amount));
+        return document.updateAt(
+                names, Kind.COUNTER, amount == 0 ? null : (ResettableCounter counter) -> counter.increment(amount));
     }
 
     /** Adds an element to the set. */
@@ -472,7 +488,21 @@ public final class Place {
 
     /* creates the field if it is absent, and protects it against a concurrent removal */
     void touch(Kind kind) {
-        document.updateAt(names, kind, inside -> {});
+        document.updateAt(names, kind, null);
+    }
+
+    /* writes the value of a register again with its old time, so that it outlasts a concurrent removal and loses to a concurrent assignment */
+    void assignAgain() {
+        Object value = storedValue();
+        if (value != null && !(value instanceof UnknownValue)) {
+            document.updateAt(names, Kind.REGISTER, (LastWriterWinsRegister<Object> register) -> {
+                HybridTimestamp time = SplitField.timeOf(register);
+                register.clear();
+                register.assign(value, time);
+            });
+        } else if (values().size() == 1) {
+            assignMultiValue(values().iterator().next());
+        }
     }
 
     @Override

@@ -29,16 +29,17 @@ final class PlainEdits {
     private static final ValueForm ANY = ValueForm.of(Object.class, DeclaredChanges.NONE);
 
     private final Document document;
-    private final List<Runnable> edits = new ArrayList<>();
+    private final WritePlan plan;
 
     private PlainEdits(Document document) {
         this.document = document;
+        plan = new WritePlan(document, WritePlan.Purpose.FIELDS);
     }
 
-    static List<Runnable> between(Document document, Map<String, ?> before, Map<String, ?> after) {
+    static WritePlan between(Document document, Map<String, ?> before, Map<String, ?> after) {
         PlainEdits found = new PlainEdits(document);
         found.fields(null, plain(before), plain(after));
-        return found.edits;
+        return found.plan;
     }
 
     private static Map<?, ?> plain(Map<String, ?> fields) {
@@ -77,7 +78,7 @@ final class PlainEdits {
 
     private void field(Place place, @Nullable Object before, @Nullable Object after) {
         if (after == null) {
-            edits.add(place::remove);
+            plan.add(place::remove);
             return;
         }
         Set<Kind> kinds = place.kinds();
@@ -90,7 +91,7 @@ final class PlainEdits {
         }
         Kind kind = kinds.isEmpty() ? kindFor(after) : kinds.iterator().next();
         if (kinds.isEmpty() && kind != Kind.REGISTER) {
-            edits.add(() -> place.touch(kind));
+            plan.add(() -> place.touch(kind));
         }
         FieldForm form = new FieldForm(kind, ANY, null, null);
         switch (kind) {
@@ -106,17 +107,16 @@ final class PlainEdits {
                                         .filter(Predicate.not(FieldForm.NULL::equals))
                                         .orElse(null),
                                 after),
-                        edits);
+                        plan);
             case MULTI_VALUE -> {
                 List<?> values = after instanceof List<?> list ? list : List.of(after);
-                form.compare(place, null, new LinkedHashSet<>(stored(place, place.values(), values)), edits);
+                form.compare(place, null, new LinkedHashSet<>(stored(place, place.values(), values)), plan);
             }
-            case COUNTER -> form.compare(place, count(place, before), count(place, after), edits);
-            case FLAG -> form.compare(place, null, as(Boolean.class, place, kind, after), edits);
+            case COUNTER -> form.compare(place, count(place, before), count(place, after), plan);
+            case FLAG -> form.compare(place, null, as(Boolean.class, place, kind, after), plan);
             case TEXT ->
-                form.compare(
-                        place, before instanceof String ? before : "", as(String.class, place, kind, after), edits);
-            case RICH_TEXT -> form.compare(place, textOf(before), as(String.class, place, kind, after), edits);
+                form.compare(place, before instanceof String ? before : "", as(String.class, place, kind, after), plan);
+            case RICH_TEXT -> form.compare(place, textOf(before), as(String.class, place, kind, after), plan);
             case SET, LIST, MOVABLE_LIST -> elements(place, form, before, as(List.class, place, kind, after));
         }
     }
@@ -144,7 +144,7 @@ final class PlainEdits {
                 read,
                 wanted,
                 (name, old, now, found) -> fields(place.at(name), old != null ? old : ids.itemOf(name), now),
-                edits);
+                plan);
     }
 
     private static Kind kindFor(Object value) {
@@ -167,9 +167,9 @@ final class PlainEdits {
         read.forEach(element -> old.add(known.getOrDefault(comparable(element), element)));
         List<Object> now = stored(place, present, known, after);
         if (form.kind() == Kind.SET) {
-            form.compare(place, new LinkedHashSet<>(old), new LinkedHashSet<>(now), edits);
+            form.compare(place, new LinkedHashSet<>(old), new LinkedHashSet<>(now), plan);
         } else {
-            form.compare(place, old, now, edits);
+            form.compare(place, old, now, plan);
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +18,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.DeclaredChanges;
-import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.PerClass;
@@ -271,7 +271,7 @@ public final class Policy<R extends Record> {
         return document -> {
             Policy<?> policy = document.bound(this);
             Object value = policy.valueAt(document, names);
-            Map<Path, Refused> hidden = HiddenParts.in(List.of(policy.named(names.get(0))), document);
+            Map<Path, ?> hidden = HiddenParts.refusedIn(List.of(policy.named(names.get(0))), document);
             List<List<String>> stored = storedPathsOf(document, path);
             hidden.keySet()
                     .removeIf(part ->
@@ -312,9 +312,7 @@ public final class Policy<R extends Record> {
 
     private void addMisfits(Document document, String prefix, Set<String> misfits) {
         for (Field field : document.keys()) {
-            List<Component> owners = components.stream()
-                    .filter(component -> component.storedNames().contains(field.name()))
-                    .toList();
+            List<Component> owners = ownersOf(field);
             boolean fits = owners.stream().anyMatch(owner -> owner.mayBeStoredAs(field.kind()));
             for (Component owner : owners) {
                 if (!fits) {
@@ -324,6 +322,12 @@ public final class Policy<R extends Record> {
                 }
             }
         }
+    }
+
+    List<Component> ownersOf(Field field) {
+        return components.stream()
+                .filter(component -> component.storedNames().contains(field.name()))
+                .toList();
     }
 
     Component named(String name) {
@@ -336,46 +340,51 @@ public final class Policy<R extends Record> {
     private @Nullable Object valueAt(Document document, List<String> names) {
         List<Document> documents = List.of(document);
         Component component = named(names.get(0));
-        Object value = component.read(documents, 1);
-        if (KotlinDefault.PENDING.equals(value)) {
-            value = valueOf(component, readOrRefusal(documents, 1));
+        Read value = new NeededValues(this).readUnlessSupplied(component, documents);
+        if (value == Read.None.KOTLIN_DEFAULT) {
+            value = valueOf(component, read(documents, 1));
         }
         for (int depth = 1; depth < names.size(); depth++) {
             Policy<?> inner = component.nested();
-            Object record = value instanceof Optional<?> optional ? optional.orElse(null) : value;
-            record = record == null ? inner.absent(depth + 1) : record;
+            Object record = component.content(value.orNull());
             component = inner.named(names.get(depth));
-            value = inner.valueOf(component, record);
+            value = inner.valueOf(
+                    component,
+                    record != null
+                            ? new Read.Value(record)
+                            : value instanceof Read.Refused ? value : inner.absent(depth + 1));
         }
-        return Refused.contentOf(value);
+        return value.comparable();
     }
 
-    /* returns a component of a record that may be Refused */
-    @Nullable
-    Object valueOf(Component component, Object record) {
-        return record instanceof Refused refused
+    /** Returns a component of a record that was read or refused. */
+    Read valueOf(Component component, Read record) {
+        return record instanceof Read.Refused refused
                 ? refused.content().get(components.indexOf(component))
-                : component.get(record);
+                : new Read.Value(component.get(record.orThrow()));
     }
 
-    /* without a document, returns the record for a document without fields */
-    R read(@Nullable Document document, int depth) {
-        return type.cast(Refused.accepted(readOrRefusal(document == null ? List.of() : List.of(document), depth)));
+    /** Returns what a new record is compared with: the result for a document without fields. */
+    Read absent(int depth) {
+        return read(List.of(), depth);
     }
 
-    /** Returns what a new record is compared with: the record for a document without fields, which may be {@link Refused}. */
-    Object absent(int depth) {
-        return readOrRefusal(List.of(), depth);
-    }
-
-    /** Returns the record or a {@link Refused}. There are several documents if the record is a {@link SplitField}. */
-    Object readOrRefusal(List<Document> documents, int depth) {
+    /** Returns the record or its refusal, even if it has been removed. There are several documents if the record is a {@link SplitField}. */
+    Read read(List<Document> documents, int depth) {
         return reader.read(documents, depth);
     }
 
-    /** Like {@link #readOrRefusal}, for a record that may be absent. What a removal has left of it is refused too. */
-    Object readPart(List<Document> documents, int depth) {
-        return reader.readPart(documents, depth);
+    /** Returns the record with some values of its components; empty if the constructor refuses them. */
+    Optional<Object> construct(List<?> values) {
+        @Nullable Object[] arguments = new @Nullable Object[values.size()];
+        for (int index = 0; index < arguments.length; index++) {
+            arguments[index] = components.get(index).argumentOf(values.get(index));
+        }
+        try {
+            return Optional.of(RecordType.of(type).construct(arguments));
+        } catch (InvocationTargetException refused) {
+            return Optional.empty();
+        }
     }
 
     /** Returns whether a record that was read has had a mutable part at any depth. */
@@ -383,62 +392,41 @@ public final class Policy<R extends Record> {
         return reader.isMutable();
     }
 
-    /* adds the edits that change `before`, which may be Refused, to `after` */
-    void compare(Document root, Object before, Object after, List<Runnable> edits) {
-        if (before instanceof Refused hidden && !hidden.isRemainder() && hidden.lacksProperty(this)) {
-            new NeededValues(this).checkReplaceable("the document", hidden, after); // find has not shown it
-        }
-        compareAll(root, List.of(List.of()), before, after, edits);
-        if (root.isVacant() && Contents.areSame(before, after) && !hasOnlyDefaults(after)) {
-            edits.clear(); // an unchanged copy does not bring a deleted document back
-            return;
-        }
-        presence.ensureIn(root, edits);
-    }
-
-    boolean hasOnlyDefaults(Object record) {
-        return components.stream().allMatch(component -> component.mayBeDefault(component.get(record)));
-    }
-
-    /** Like {@link #compare}, for a record that can be stored under several paths. */
-    void compareAll(Document root, List<List<String>> paths, Object before, Object after, List<Runnable> edits) {
+    /** Adds the edits that change a record, which is stored under one of some paths. */
+    void compare(List<List<String>> paths, Read before, Object after, WritePlan plan) {
+        Document root = plan.root;
+        boolean isOutermost = paths.get(0).isEmpty();
         List<Document> documents = history.dependsOnDocument() ? Place.documentsAt(root, paths) : List.of();
         boolean usesEarlyNames = history.usesEarlyNames(documents);
-        int earlierEdits = edits.size();
-        for (int index = 0; index < components.size(); index++) {
-            Component component = components.get(index);
-            Object old = before instanceof Refused refused ? refused.content().get(index) : component.get(before);
-            root.comparedCopy()
-                    .within(
-                            this,
-                            paths,
+        WritePlan own = plan.part();
+        for (Component component : components) {
+            Read old = valueOf(component, before);
+            own.comparing(
+                    old,
+                    () -> valueOf(
                             component,
-                            old,
-                            () -> component.compare(root, paths, usesEarlyNames, presence, old, after, edits));
+                            read(Place.documentsAt(root, paths), paths.get(0).size() + 1)));
+            component.compare(paths, usesEarlyNames, presence, old, after, own);
         }
-        boolean hasOnlyDefaults = DefaultEdit.areAll(edits, earlierEdits);
-        if ((edits.size() > earlierEdits || paths.get(0).isEmpty())
-                && documents.stream().allMatch(Document::isVacant)) {
+        if ((!own.isEmpty() || isOutermost) && documents.stream().allMatch(Document::isVacant)) {
             history.standIns()
-                    .forEach((name, value) ->
-                            writeStandIn(Place.all(root, paths, List.of(name)).get(0), value, edits));
+                    .forEach((name, value) -> own.addDefaults(part ->
+                            writeStandIn(Place.all(root, paths, List.of(name)).get(0), value, part)));
         }
-        if (hasOnlyDefaults) {
-            DefaultEdit.markAll(edits, earlierEdits);
-        }
-        DefaultEdit.tieToUpdates(root, paths, edits, earlierEdits);
-        if (!hasOnlyDefaults && paths.get(0).isEmpty() && !(before instanceof Refused)) {
-            new RemovalMarks(this).add(root, before, after, edits, earlierEdits);
-        }
+        plan.addRecord(
+                own,
+                () -> isOutermost
+                        ? !root.isVacant()
+                        : !Place.documentsAt(root, paths).isEmpty());
     }
 
     /* The kind of a removed component is not known any more, so it is taken to be the default kind of its value. */
-    private void writeStandIn(Place place, Object standIn, List<Runnable> edits) {
+    private void writeStandIn(Place place, Object standIn, WritePlan plan) {
         Object value = standIn instanceof Optional<?> optional ? optional.orElse(null) : standIn;
         if (value != null && !(value instanceof Set) && !Component.isEmpty(value)) {
             Class<?> held = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
             new FieldForm(FieldForms.singleKindOf(held, type), ValueForm.of(held, changes), null, null)
-                    .initialize(place, value, edits);
+                    .initialize(place, value, plan);
         }
     }
 
@@ -448,9 +436,9 @@ public final class Policy<R extends Record> {
     }
 
     /** Adds the edits that write the registers of a record as initial values. */
-    void initialize(Place place, Object record, List<Runnable> edits) {
-        edits.add(() -> place.touch(Kind.DOCUMENT));
-        components.forEach(component -> component.initialize(place, component.get(record), edits));
+    void initialize(Place place, Object record, WritePlan plan) {
+        plan.add(() -> place.touch(Kind.DOCUMENT));
+        components.forEach(component -> component.initialize(place, component.get(record), plan));
     }
 
     @Override

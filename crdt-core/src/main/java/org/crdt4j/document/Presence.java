@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
+import org.crdt4j.map.KeyRole;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,17 +22,21 @@ record Presence(Policy<?> policy) {
     static final Field MARK = new Field(Copies.noteOf("@written"), Kind.MULTI_VALUE);
 
     /** Lets the edits of a write add an empty field if they leave none, or if concurrent writes could each remove some of the rest. */
-    void ensureIn(Document root, List<Runnable> edits) {
+    void ensureIn(Document root, WritePlan plan) {
         long before = removableIn(root);
-        root.addAfterUpdates(edits, 0, () -> {
+        boolean changes = !plan.isEmpty();
+        plan.afterUpdates(() -> {
             if (removableIn(root) > 1) {
                 addLastingField(root);
             }
         });
-        edits.add(() -> {
+        plan.add(() -> {
             long after = removableIn(root);
             if (root.isVacant() || (after > 0 && after < before)) {
                 addLastingField(root);
+            }
+            if (changes && Remainders.isDeleted(root)) {
+                root.updateField(MARK, empty -> {});
             }
         });
     }
@@ -56,7 +63,28 @@ record Presence(Policy<?> policy) {
 
     /** Returns whether the register of a component has to stay when the write of a record clears it. */
     boolean dependsOn(Component component, Document root) {
-        return component.equals(firstRegisterIn(root)) && !hasLastingField(root);
+        Field lasting = lastingFieldIn(root);
+        return (component.equals(firstRegisterIn(root)) && !hasLastingField(root))
+                || component.fieldsIn(root).anyMatch(field -> field.equals(lasting));
+    }
+
+    /** Returns a field with which the record was written, and which no write of the record removes; null if there is none. */
+    @Nullable
+    Field lastingFieldIn(Document root) {
+        Stream<Component> staying = Stream.concat(
+                policy.components().stream()
+                        .filter(component -> !component.mayBeCleared())
+                        .sorted(Comparator.comparing(
+                                component -> component.withoutKotlinDefault(0).is(null))), // Kotlin chooses like Java
+                policy.components().stream().filter(Presence::isEmptiedRegister));
+        return Stream.concat(Stream.of(MARK), staying.flatMap(component -> component.fieldsIn(root)))
+                .filter(field -> root.has(field, KeyRole.WRITTEN))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isEmptiedRegister(Component component) {
+        return component.field().kind() == Kind.REGISTER && component.mayHaveEmptyField();
     }
 
     private boolean hasLastingField(Document root) {
@@ -65,9 +93,7 @@ record Presence(Policy<?> policy) {
 
     private @Nullable Component firstRegisterIn(Document root) {
         return policy.components().stream()
-                .filter(component -> component.field().kind() == Kind.REGISTER
-                        && component.mayHaveEmptyField()
-                        && isIn(component, root))
+                .filter(component -> isEmptiedRegister(component) && isIn(component, root))
                 .findFirst()
                 .orElse(null);
     }
@@ -84,5 +110,12 @@ record Presence(Policy<?> policy) {
         } else {
             place.touch(component.field().kind());
         }
+    }
+
+    /** Returns whether a field is empty, and is only there to tell a deletion from other writes. JSON leaves it out. */
+    static boolean isOnlyWitness(Document root, Field field) {
+        return root.has(field, KeyRole.SEEN)
+                && (field.kind() == Kind.REGISTER || !root.hasDot(field))
+                && root.field(field).orElseThrow().isVacant();
     }
 }

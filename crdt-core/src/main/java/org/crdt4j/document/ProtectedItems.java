@@ -88,18 +88,14 @@ public final class ProtectedItems {
             return true;
         }
         List<String> rest = names.subList(1, names.size());
-        return isRequiredRecord(component) ? inRecord(form.nested(), rest, place) : inValue(form, rest, place);
+        return component.isRequiredRecord() ? inRecord(form.nested(), rest, place) : inValue(form, rest, place);
     }
 
     /* Returns whether a path leads only through records that are always present. */
     private static boolean isInSameRecord(Policy<?> policy, List<String> names) {
         Component component = policy.named(names.get(0));
         return names.size() == 1
-                || (isRequiredRecord(component) && isInSameRecord(component.nested(), names.subList(1, names.size())));
-    }
-
-    private static boolean isRequiredRecord(Component component) {
-        return component.isRecord() && !component.isOptional();
+                || (component.isRequiredRecord() && isInSameRecord(component.nested(), names.subList(1, names.size())));
     }
 
     /* The value is a map, a list, or a record that may be absent. */
@@ -115,7 +111,9 @@ public final class ProtectedItems {
     }
 
     private static boolean isHidden(Policy<?> policy, List<Document> documents) {
-        return ProtectedValue.orFault(() -> policy.readPart(documents, 1)) instanceof Refused;
+        return ProtectedValue.orFault(
+                        () -> new Remainders(policy).ofNested(documents, 1).orNull())
+                == null;
     }
 
     private static boolean inMap(MapForm map, List<String> names, ComparedPlace place) {

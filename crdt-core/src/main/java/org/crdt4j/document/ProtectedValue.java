@@ -2,7 +2,6 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.InvocationTargetException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -125,12 +124,16 @@ record ProtectedValue(Policy<?> policy, List<String> names) {
             }
             Object written = orFault(() -> shown(write.value()));
             if (!Objects.deepEquals(value, written)
-                    && !(write.time().equals(Place.INITIAL_TIME)
-                            && Objects.deepEquals(written, orFault(() -> defaultIn(record.shownAfter()))))) {
+                    && !(write.time().equals(Place.INITIAL_TIME) && isDefault(written, record.shownAfter()))) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean isDefault(@Nullable Object value, List<Document> documents) {
+        return Objects.deepEquals(value, orFault(() -> defaultIn(documents)))
+                || Boolean.TRUE.equals(orFault(() -> new NeededValues(policy).supplies(first(), documents, value)));
     }
 
     private @Nullable Object shown(@Nullable Object stored) {
@@ -144,14 +147,14 @@ record ProtectedValue(Policy<?> policy, List<String> names) {
     @Nullable
     Object valueIn(List<Document> documents) {
         return orFault(() -> {
-            Object value = first().read(documents, 1);
-            if (value instanceof Refused && names.size() > 1) {
-                return inner().valueIn(nestedIn(documents));
-            } else if (!KotlinDefault.PENDING.equals(value)) {
+            Read value = new NeededValues(policy).readUnlessSupplied(first(), documents);
+            if (value instanceof Read.Refused && names.size() > 1) {
+                return inner().valueIn(first().documentsIn(documents));
+            } else if (value != Read.None.KOTLIN_DEFAULT) {
                 return within(value);
             }
-            Object record = policy.readOrRefusal(documents, 1);
-            return record instanceof Refused ? UNKNOWN_DEFAULT : within(first().get(record));
+            Read record = policy.read(documents, 1);
+            return record instanceof Read.Refused ? UNKNOWN_DEFAULT : within(policy.valueOf(first(), record));
         });
     }
 
@@ -163,18 +166,13 @@ record ProtectedValue(Policy<?> policy, List<String> names) {
 
     /* A default of Kotlin is known only beside the other arguments of the constructor, so it depends on the documents. */
     private @Nullable Object defaultIn(List<Document> documents) {
-        Object value = first().read(List.of(), 1);
-        if (KotlinDefault.PENDING.equals(value)) {
-            value = kotlinDefaultBeside(Refused.accepted(policy.readOrRefusal(documents, 1)));
+        Read value = first().read(List.of(), 1);
+        if (value == Read.None.KOTLIN_DEFAULT) {
+            value = new Read.Value(kotlinDefaultBeside(policy.read(documents, 1).orThrow()));
         }
-        return value instanceof Refused && names.size() > 1 ? inner().defaultIn(nestedIn(documents)) : within(value);
-    }
-
-    private List<Document> nestedIn(List<Document> documents) {
-        List<Document> nested = new ArrayList<>();
-        documents.forEach(document -> nested.addAll(Place.documentsAt(
-                document, first().storedNames().stream().map(List::of).toList())));
-        return nested;
+        return value instanceof Read.Refused && names.size() > 1
+                ? inner().defaultIn(first().documentsIn(documents))
+                : within(value);
     }
 
     private @Nullable Object kotlinDefaultBeside(Object record) {
@@ -187,9 +185,9 @@ record ProtectedValue(Policy<?> policy, List<String> names) {
     }
 
     /* Returns the protected part of a value of the first component. */
-    private @Nullable Object within(@Nullable Object value) {
-        if (names.size() == 1 || value == null) {
-            return value instanceof Optional<?> optional ? optional.orElse(null) : Refused.contentOf(value);
+    private @Nullable Object within(Read value) {
+        if (names.size() == 1 || value.is(null)) {
+            return value.orNull() instanceof Optional<?> optional ? optional.orElse(null) : value.comparable();
         }
         ProtectedValue inner = inner();
         return inner.within(inner.policy.valueOf(inner.first(), value));

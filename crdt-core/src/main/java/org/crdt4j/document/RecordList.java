@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,10 +48,12 @@ public final class RecordList<I> {
      */
     public Optional<I> find(Object id) {
         String name = nameOf(id);
-        Optional<Object> found = hasWholeValues()
-                ? Optional.ofNullable(items.byName(list.shownAt(List.of(place))).get(name))
-                : items.read(place, name);
-        return found.map(Refused::accepted).map(type::cast);
+        if (hasWholeValues()) {
+            return Optional.ofNullable(
+                    type.cast(items.byName(list.shownAt(List.of(place))).get(name)));
+        }
+        Read found = items.read(place, name);
+        return found instanceof Read.None ? Optional.empty() : Optional.of(type.cast(found.orThrow()));
     }
 
     /**
@@ -151,9 +152,9 @@ public final class RecordList<I> {
     public boolean convert() {
         boolean isNeeded = hasWholeValues();
         if (isNeeded) {
-            List<Runnable> edits = new ArrayList<>();
-            list.convert(place, edits);
-            edits.forEach(Runnable::run);
+            WritePlan plan = new WritePlan(place.document(), WritePlan.Purpose.FIELDS);
+            list.convert(place, plan);
+            plan.run();
         }
         return isNeeded;
     }
@@ -177,9 +178,9 @@ public final class RecordList<I> {
     }
 
     private boolean write(String name, @Nullable I before, I after) {
-        List<Runnable> edits = new ArrayList<>();
-        items.compare(stored, name, before, after, edits);
-        edits.forEach(Runnable::run);
-        return !edits.isEmpty();
+        WritePlan plan = new WritePlan(place.document(), WritePlan.Purpose.FIELDS);
+        items.compare(stored, name, before, after, plan);
+        plan.run();
+        return !plan.isEmpty();
     }
 }

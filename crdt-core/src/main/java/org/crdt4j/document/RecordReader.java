@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Builds the records of a policy from documents, and {@linkplain KeptReads keeps} the last one of each. Thread-safe. */
 final class RecordReader {
 
-    /* The values are those of the components before Kotlin's defaults. The record may be Refused. */
-    private record Built(List<@Nullable Object> values, Object record) {}
+    /* The values are those of the components before Kotlin's defaults. */
+    private record Built(List<Read> values, Read record) {}
 
     private final Policy<?> policy;
     private final RecordType description;
@@ -33,8 +33,8 @@ final class RecordReader {
         return isMutable;
     }
 
-    /** Returns the record or a {@link Refused}. */
-    Object read(List<Document> documents, int depth) {
+    /** Returns the record or its refusal. */
+    Read read(List<Document> documents, int depth) {
         if (depth > Document.MAX_DEPTH) {
             throw new IllegalArgumentException(policy.type().getName() + " is nested deeper than " + Document.MAX_DEPTH
                     + ": make a record that contains itself Optional there");
@@ -47,42 +47,18 @@ final class RecordReader {
             isNew[0] = true;
             return build(documents, depth, earlier, changed);
         });
-        boolean isUsable = isNew[0] || !(isMutable || kept.record instanceof Refused);
+        boolean isUsable = isNew[0] || !(isMutable || kept.record instanceof Read.Refused);
         return isUsable ? kept.record : build(documents, depth, kept, Set.of()).record;
-    }
-
-    /** Like {@link #read}, for a record that may be absent. What a removal has left of it is refused too. */
-    Object readPart(List<Document> documents, int depth) {
-        Object read = read(documents, depth);
-        if (read instanceof Refused || !isRemainder(documents)) {
-            return read;
-        }
-        return refused(
-                policy.components().stream()
-                        .map(component -> component.get(read))
-                        .toArray(),
-                null,
-                null,
-                documents);
-    }
-
-    private static boolean isRemainder(List<Document> documents) {
-        for (Document document : documents) {
-            if (!document.isRemainder()) {
-                return false;
-            }
-        }
-        return !documents.isEmpty();
     }
 
     private Built build(List<Document> documents, int depth, @Nullable Built earlier, Set<Field> changed) {
         List<Component> components = policy.components();
         Set<String> changedNames = KeptReads.namesOf(changed);
-        @Nullable Object[] values = new @Nullable Object[components.size()];
+        Read[] values = new Read[components.size()];
         for (int index = 0; index < values.length; index++) {
             Component component = components.get(index);
             boolean isKept = earlier != null
-                    && !(earlier.values.get(index) instanceof Refused)
+                    && !(earlier.values.get(index) instanceof Read.Refused)
                     && !component.field().hasMutableValues()
                     && Collections.disjoint(changedNames, component.storedNames());
             values[index] = earlier != null && isKept
@@ -95,19 +71,20 @@ final class RecordReader {
         return new Built(Arrays.asList(values), construct(values.clone(), documents, depth));
     }
 
-    private Object construct(@Nullable Object[] values, List<Document> documents, int depth) {
+    private Read construct(Read[] values, List<Document> documents, int depth) {
         @Nullable Object[] arguments = new @Nullable Object[values.length];
         BitSet pending = new BitSet(0);
         for (int index = 0; index < values.length; index++) {
             Component component = policy.components().get(index);
-            if (KotlinDefault.PENDING.equals(values[index])) {
+            if (values[index] == Read.None.KOTLIN_DEFAULT) {
                 pending.set(index);
                 values[index] = component.withoutKotlinDefault(depth);
             }
-            arguments[index] = pending.get(index) && component.isRecord() ? null : component.argumentOf(values[index]);
+            arguments[index] =
+                    pending.get(index) && component.isRecord() ? null : component.argumentOf(values[index].orNull());
         }
-        for (Object argument : arguments) {
-            if (argument instanceof Refused inner) {
+        for (int index = 0; index < values.length; index++) {
+            if (!pending.get(index) && values[index] instanceof Read.Refused inner) {
                 return refused(
                         values, inner.reason().getMessage(), inner.reason().getCause(), documents);
             }
@@ -118,16 +95,16 @@ final class RecordReader {
             if (!isMutable && !Immutability.addsNothingMutable(record, arguments)) {
                 isMutable = true;
             }
-            return record;
+            return new Read.Value(record);
         } catch (InvocationTargetException thrown) {
             Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
             return refused(values, RefusalMessage.of(policy, documents), cause, documents);
         }
     }
 
-    private Refused refused(
-            @Nullable Object[] values, @Nullable String message, @Nullable Throwable cause, List<Document> documents) {
-        List<@Nullable Object> content = Arrays.asList(values);
+    private Read.Refused refused(
+            Read[] values, @Nullable String message, @Nullable Throwable cause, List<Document> documents) {
+
         BitSet lacking = new BitSet();
         BitSet stored = new BitSet();
         for (int index = 0; index < values.length; index++) {
@@ -137,8 +114,6 @@ final class RecordReader {
         if (!documents.stream().allMatch(Document::isVacant)) {
             new Advice(policy.type(), policy.type().getName()).onRefusal();
         }
-        boolean isRemainder = isRemainder(documents) || new RemovalMarks(policy).areIn(documents, content);
-        String reason = isRemainder ? RefusalMessage.ofRemainder(policy) : message;
-        return new Refused(content, lacking, stored, new IllegalStateException(reason, cause), isRemainder);
+        return new Read.Refused(Arrays.asList(values), lacking, stored, new IllegalStateException(message, cause));
     }
 }

@@ -62,9 +62,9 @@ record SplitField(FieldForm form) {
      *
      * @param places the places where it can be, beginning with the one under its first name
      */
-    void compare(List<Place> places, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+    void compare(List<Place> places, @Nullable Object before, @Nullable Object after, WritePlan plan) {
         if (form.kind() == Kind.REGISTER) {
-            assign(places, null, after, edits);
+            assign(places, null, after, plan);
             return;
         }
         Place first = places.get(0);
@@ -76,18 +76,18 @@ record SplitField(FieldForm form) {
             all.add(0, first);
         }
         if (after != null && form.kind() == Kind.DOCUMENT) {
-            form.document(all, before, after, edits);
+            form.document(all, before, after, plan);
         } else if (after == null || isAssigned || all.size() == 1 || after.equals(false)) {
-            all.forEach(place -> form.compare(place, before, after, edits));
+            all.forEach(place -> form.compare(place, before, after, plan));
         } else if (after instanceof Set<?> elements) {
-            form.compare(all.get(0), before, after, edits);
+            form.compare(all.get(0), before, after, plan);
             Set<Object> kept = new LinkedHashSet<>(before == null ? Set.of() : (Set<?>) before);
             kept.retainAll(elements);
-            others.forEach(place -> form.compare(place, before, kept, edits));
+            others.forEach(place -> form.compare(place, before, kept, plan));
         } else if (after instanceof String || after instanceof List) {
-            compareParts(all, unitsOf(before), unitsOf(after), edits);
+            compareParts(all, unitsOf(before), unitsOf(after), plan);
         } else {
-            form.compare(all.get(0), before, after, edits);
+            form.compare(all.get(0), before, after, plan);
         }
     }
 
@@ -96,10 +96,10 @@ record SplitField(FieldForm form) {
      *
      * @param copyName a further name under which it has to be, or null
      */
-    void assign(List<Place> places, @Nullable String copyName, @Nullable Object value, List<Runnable> edits) {
+    void assign(List<Place> places, @Nullable String copyName, @Nullable Object value, WritePlan plan) {
         if (value == null) {
-            places.forEach(place -> edits.add(() -> place.removeOnly(Kind.REGISTER)));
-            Copies.notesOf(places).forEach(note -> edits.add(() -> note.removeOnly(Kind.REGISTER)));
+            places.forEach(place -> plan.add(() -> place.removeOnly(Kind.REGISTER)));
+            Copies.notesOf(places).forEach(note -> plan.add(() -> note.removeOnly(Kind.REGISTER)));
             return;
         }
         Place first = places.get(0);
@@ -107,16 +107,16 @@ record SplitField(FieldForm form) {
         List<Place> all = new ArrayList<>(places.subList(1, places.size()));
         all.removeIf(place -> !place.has(Kind.REGISTER) && !place.names().equals(copyPath));
         all.add(0, first);
-        all.forEach(place -> form.compare(place, null, value, edits));
-        edits.add(() -> Copies.note(all));
+        all.forEach(place -> form.compare(place, null, value, plan));
+        plan.add(() -> Copies.note(all));
     }
 
     /* A text or a list is the sequence of its parts. Each part gets the changes of its own range. */
-    private void compareParts(List<Place> parts, List<?> before, List<?> after, List<Runnable> edits) {
+    private void compareParts(List<Place> parts, List<?> before, List<?> after, WritePlan plan) {
         List<Object> present = new ArrayList<>();
         List<Integer> ends = new ArrayList<>();
         for (Place part : parts) {
-            present.addAll(unitsOf(form.read(List.of(part)).orElse(null)));
+            present.addAll(unitsOf(form.read(List.of(part)).orNull()));
             ends.add(present.size());
         }
         int startBefore = 0;
@@ -129,7 +129,7 @@ record SplitField(FieldForm form) {
                     parts.get(index),
                     valueOf(before.subList(startBefore, endBefore)),
                     valueOf(after.subList(startAfter, endAfter)),
-                    edits);
+                    plan);
             startBefore = endBefore;
             startAfter = endAfter;
         }

@@ -58,8 +58,16 @@ record StoredItems(Place list) {
         return all;
     }
 
+    /** Returns whether a document is an item. Release 0.5.0 could write {@link #ADDED} beside a removal that took the id. */
     static boolean isItem(Document fields) {
-        return fields.field(ADDED).isPresent();
+        return fields.field(ADDED)
+                .filter(added -> !fields.lacksDot()
+                        || ((Set<?>) added.value())
+                                .stream()
+                                        .anyMatch(id -> id instanceof String name
+                                                && !name.isEmpty()
+                                                && !fields.kindsOf(name).isEmpty()))
+                .isPresent();
     }
 
     /**
@@ -161,7 +169,7 @@ record StoredItems(Place list) {
          *
          * @param before the item as it was read, null for a new one
          */
-        void compare(String name, @Nullable I before, I after, List<Runnable> edits);
+        void compare(String name, @Nullable I before, I after, WritePlan plan);
     }
 
     /**
@@ -171,7 +179,7 @@ record StoredItems(Place list) {
      * @param before the items as they were read, by name and in their order
      * @param after the new items
      */
-    <I> void compare(Map<String, I> before, Map<String, I> after, ItemEdits<I> items, List<Runnable> edits) {
+    <I> void compare(Map<String, I> before, Map<String, I> after, ItemEdits<I> items, WritePlan plan) {
         /* The trial of a write runs on an empty document, and has to check the edits of all items. */
         boolean isTrial = !exists();
         List<String> wanted = new ArrayList<>(after.keySet());
@@ -180,15 +188,15 @@ record StoredItems(Place list) {
         after.forEach((name, item) -> {
             I old = before.get(name);
             if (old == null || (!Contents.areSame(old, item) && (isTrial || has(name)))) {
-                items.compare(name, old, item, edits);
+                items.compare(name, old, item, plan);
             }
         });
         if (!isReordered) {
-            edits.add(this::touch);
+            plan.add(this::touch);
             return;
         }
         wanted.removeIf(name -> before.containsKey(name) && !has(name));
-        read.stream().filter(name -> !after.containsKey(name)).forEach(name -> edits.add(() -> discard(name)));
-        edits.add(() -> reorder(order -> order.edit(read, wanted)));
+        read.stream().filter(name -> !after.containsKey(name)).forEach(name -> plan.add(() -> discard(name)));
+        plan.add(() -> reorder(order -> order.edit(read, wanted)));
     }
 }

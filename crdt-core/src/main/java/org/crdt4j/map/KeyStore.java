@@ -112,6 +112,11 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
     @Override
     public KeyStore<S> reissued(Versions<KeyStore<S>> at, Reissuing edit) {
         S content = edit.of(child, at.map(KeyStore::child));
+        if (edit.purpose() == Reissuing.Purpose.SET_ASIDE && !alive.isEmpty() && !KeyRole.WRITTEN.isIn(this)) {
+            boolean isChanged = KeyRole.ADDED_LATER.isIn(this) || edit.hasNew(child);
+            return new KeyStore<>(
+                    isChanged && at.present().alive.isEmpty() ? DotSet.of(edit.addUnnamed()) : DotSet.empty(), content);
+        }
         if (alive.isEmpty() && at.present().isEmpty() && edit.hasNew(child)) {
             if (edit.purpose() == Reissuing.Purpose.SET_ASIDE) {
                 return new KeyStore<>(DotSet.of(edit.addUnnamed()), content);

@@ -191,6 +191,33 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return mutate(key, mutators, Mutation.EDIT);
     }
 
+    /** Gives a key new dots in the place of those with one role, and leaves its child and its other dots as they are. */
+    @InternalApi
+    protected final void markKey(K key, KeyRole role) {
+        KeyStore<S> before = store().get(key);
+        DotSet aliveBefore = before == null ? DotSet.empty() : before.alive();
+        MutableCausalContext context = new MutableCausalContext();
+        List<Dot> dots = new ArrayList<>();
+        for (int index = 0; index <= role.length; index++) {
+            Dot dot = replicaContext().nextDot();
+            context.add(dot.replica(), dot.counter());
+            dots.add(dot);
+        }
+        dots.remove(0); // an unused number separates the run from an earlier dot of the key
+        DotSet fresh = DotSet.of(dots.toArray(new Dot[0]));
+        dots.addAll(aliveBefore.dots());
+        dots.removeAll(role.dotsIn(aliveBefore));
+        S empty = typeOf(key).bottomStore();
+        KeyStore<S> after =
+                new KeyStore<>(DotSet.of(dots.toArray(new Dot[0])), before == null ? empty : before.child());
+        addReplaced(aliveBefore, after.alive(), context);
+        commit(
+                store().put(key, after, owner()),
+                DotMap.touching(key, new KeyStore<>(fresh, empty.addition())),
+                context.snapshot());
+        reportKey(key, before, after);
+    }
+
     private enum Mutation {
         UPDATE,
         EDIT,

@@ -150,7 +150,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @throws ArithmeticException as {@link #write(Record)} does
      */
     public <R extends Record> void write(R before, R after) {
-        object.checkUpdate(trial -> trial.write(before, after));
+        object.checkUpdate(trial -> trial.tryWrite(Policy.ofAny(after.getClass()), before, after));
         object.update(document -> document.write(before, after));
     }
 
@@ -179,7 +179,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
         object.update(document -> {
             R before = document.read(policy);
             R after = change.apply(before);
-            object.checkUpdate(trial -> trial.write(policy, before, after));
+            object.checkUpdate(trial -> trial.tryWrite(policy, before, after));
             document.write(policy, before, after);
         });
     }
@@ -187,7 +187,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
     @InternalApi
     public void writeAny(Object before, Object after) {
-        object.checkUpdate(trial -> trial.writeAny(before, after));
+        object.checkUpdate(trial -> trial.tryWrite(Policy.ofAny(after.getClass()), before, after));
         object.update(document -> document.writeAny(before, after));
     }
 
@@ -195,7 +195,10 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     @InternalApi
     public <T> void updateAny(Class<T> type, UnaryOperator<T> change) {
         object.update(document -> document.updateAny(
-                type, change, (before, after) -> object.checkUpdate(trial -> trial.writeAny(before, after))));
+                type,
+                change,
+                (before, after) ->
+                        object.checkUpdate(trial -> trial.tryWrite(Policy.ofAny(after.getClass()), before, after))));
     }
 
     /** Returns the fields by name, as the {@linkplain Replica#plainValue plain values} that a JSON library writes. */

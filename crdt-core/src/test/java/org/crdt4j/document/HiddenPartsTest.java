@@ -88,7 +88,9 @@ final class HiddenPartsTest extends TwoWriters {
         record Ends(Optional<End> suite) {}
         ann.write(new Ends(Optional.of(new End(5))));
 
-        assertThrows(IllegalStateException.class, () -> ann.write(Hotel.of("Inn", new Stay("Ann", 1, 9))));
+        assertThrows(
+                IllegalStateException.class,
+                () -> ann.update(Hotel.class, it -> Hotel.of("Inn", new Stay("Ann", 1, 9))));
         assertEquals(new Ends(Optional.of(new End(5))), ann.read(Ends.class));
     }
 
@@ -136,7 +138,8 @@ final class HiddenPartsTest extends TwoWriters {
 
         assertThrows(
                 IllegalStateException.class,
-                () -> ann.write(new People(Optional.of(new Person("Bob", "b@example.org", "112")))));
+                () -> ann.update(
+                        People.class, it -> new People(Optional.of(new Person("Bob", "b@example.org", "112")))));
     }
 
     @Test
@@ -315,10 +318,45 @@ final class HiddenPartsTest extends TwoWriters {
         assertEquals(Set.of(ROOM, SUITE), ann.hiddenParts(Hotel.class).keySet());
         assertThrows(
                 IllegalStateException.class,
-                () -> ann.write(new Hotel("Inn", Map.of("1", later), Optional.empty(), List.of())));
+                () -> ann.update(Hotel.class, it -> new Hotel("Inn", Map.of("1", later), Optional.empty(), List.of())));
         assertThrows(
                 IllegalStateException.class,
-                () -> ann.write(new Hotel("Inn", Map.of(), Optional.of(later), List.of())));
+                () -> ann.update(Hotel.class, it -> new Hotel("Inn", Map.of(), Optional.of(later), List.of())));
         assertEquals(written, dublin.version());
+    }
+
+    @Test
+    void instanceThatLacksANewComponent_isReplacedWithTheWholeDocument() {
+        EarlierStay stay = new EarlierStay(1, 2);
+        ann.write(new EarlierHotel(Map.of("1", stay), Optional.of(stay)));
+
+        ann.write(Hotel.of("Inn", new Stay("Eve", 3, 4)));
+
+        assertAgreeOn(Hotel.of("Inn", new Stay("Eve", 3, 4)));
+    }
+
+    @Test
+    void refusedItemThatIsReplacedBesideItsRemoval_isRemoved() {
+        mergeToAnInvalidStay();
+        ann.write(Hotel.of("Inn", new Stay("Ann", 2, 4)));
+        bob.update(it -> it.at("waiting").records(Stay.class, "guest").remove("Ann"));
+        exchange();
+
+        assertEquals(List.of(OTHER), ann.read(Hotel.class).waiting());
+        assertEquals(Map.of(), ann.hiddenParts(Hotel.class));
+    }
+
+    /* Release 0.5.0 wrote these fields when it replaced a refused item. */
+    @Test
+    void itemThatHasLostOnlyItsId_isRemoved_andCanBeAddedAgain() {
+        Hotel hotel = Hotel.of("Inn", new Stay("Ann", 1, 9));
+        bothHave(hotel);
+        ann.update(it -> it.at("waiting", "Ann", "@id").assignMultiValue("guest"));
+        bob.write(Hotel.without("Inn"));
+        assertAgreeOn(Hotel.without("Inn"));
+
+        ann.update(Hotel.class, it -> hotel);
+
+        assertAgreeOn(hotel);
     }
 }

@@ -38,18 +38,22 @@ final class RemovedRecordsTest extends TwoWriters {
     private static final Shelf NAILS = Shelf.of(new Box("nails", 3, 4));
 
     @Test
-    void severalEdits_areHidden_andKeptByAWriteOfTheRest() {
+    void severalEdits_areHidden_keptByAnUpdate_andClearedByAWrite() {
         bothHave(NAILS);
         ann.write(EMPTY);
         bob.write(Shelf.of(new Box("pins", 3, 4)));
         bob.write(Shelf.of(new Box("pins", 5, 4)));
         assertAgreeOn(EMPTY);
 
-        ann.write(new Shelf(Map.of("b", new Box("tacks", 1, 1)), Optional.empty()));
+        ann.update(Shelf.class, it -> new Shelf(Map.of("b", new Box("tacks", 1, 1)), Optional.empty()));
         assertEquals(
                 Set.of(Path.of(Kind.DOCUMENT, "boxes", "a"), Path.of(Kind.DOCUMENT, "spare")),
                 ann.hiddenParts(Shelf.class).keySet());
         assertEquals(Map.of("label", "pins", "width", 5), ann.toMap().get("spare"));
+
+        ann.write(EMPTY);
+
+        assertEquals(Map.of("boxes", Map.of()), ann.toMap());
     }
 
     @Test
@@ -146,7 +150,7 @@ final class RemovedRecordsTest extends TwoWriters {
         assertAgreeOn(EMPTY);
     }
 
-    private static Replica copyOf(Replica replica) {
+    static Replica copyOf(Replica replica) {
         Replica copy = Replica.builder("copy").open();
         replica.deltasSince(copy.version()).forEach(copy::receive);
         return copy;
@@ -165,7 +169,34 @@ final class RemovedRecordsTest extends TwoWriters {
 
         dublin.deltasSince(oslo.version()).forEach(oslo::receive);
 
-        assertTrue(eve.read(Labels.class).spare().isEmpty());
+        assertTrue(eve.read(Shelf.class).spare().isEmpty());
         assertEquals(1, heard.size());
+    }
+
+    record Crate(@Nullable String label, Set<String> tools) {}
+
+    record Crates(@MergeByKey Map<String, Crate> all) {}
+
+    @Test
+    void recordThatLosesNoRegister_staysWithTheAddition() {
+        bothHave(new Crates(Map.of("a", new Crate(null, Set.of("saw")), "b", new Crate("old", Set.of("saw")))));
+        ann.write(new Crates(Map.of()));
+        bob.write(new Crates(
+                Map.of("a", new Crate(null, Set.of("saw", "axe")), "b", new Crate("old", Set.of("saw", "axe")))));
+
+        assertAgreeOn(new Crates(Map.of("a", new Crate(null, Set.of("axe")))));
+    }
+
+    @Test
+    void recordWhoseRegistersAreEditedOneByOne_stays_andCanThenHoldANull() {
+        bothHave(NAILS);
+        ann.write(EMPTY);
+        bob.write(Shelf.of(new Box("pins", 3, 4)));
+        bob.write(Shelf.of(new Box("pins", 5, 6)));
+        assertAgreeOn(Shelf.of(new Box("pins", 5, 6)));
+
+        ann.write(Shelf.of(new Box(null, 5, 6)));
+
+        assertAgreeOn(Shelf.of(new Box(null, 5, 6)));
     }
 }

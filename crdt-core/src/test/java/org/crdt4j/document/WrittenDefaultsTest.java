@@ -54,10 +54,13 @@ final class WrittenDefaultsTest extends TwoWriters {
     }
 
     @Test
-    void updateThatReturnsTheDefaults_createsTheDocument_andASecondOneWritesNothing() {
+    void updateThatChangesNothing_makesNoEvent_andAWriteOfTheDefaultsCreatesTheDocumentOnce() {
         ann.update(Options.class, it -> DEFAULTS);
+        assertEquals(VersionVector.empty(), dublin.version());
+
+        ann.write(DEFAULTS);
         VersionVector written = dublin.version();
-        ann.update(Options.class, it -> DEFAULTS);
+        ann.write(DEFAULTS);
         exchange();
 
         assertEquals(Optional.of(DEFAULTS), bob.find(Options.class));
@@ -222,5 +225,32 @@ final class WrittenDefaultsTest extends TwoWriters {
         ann.write(copy, copy);
 
         assertFalse(ann.exists());
+    }
+
+    record Mailbox(@Nullable String sorting, Set<String> folders) {
+        Mailbox {
+            sorting = sorting == null ? "date" : sorting;
+            folders = folders.isEmpty() ? Set.of("inbox") : folders;
+        }
+    }
+
+    @Test
+    void defaultsOfAConstructor_areStoredAtAnyDepth() {
+        record Account(Mailbox main, @MergeByKey Map<String, Mailbox> others) {}
+        Mailbox plain = new Mailbox(null, Set.of());
+        Map<String, Object> stored = Map.of("sorting", "date", "folders", List.of("inbox"));
+        ann.write(new Account(plain, Map.of()));
+
+        ann.update(Account.class, it -> new Account(plain, Map.of("work", plain)));
+
+        assertEquals(Map.of("main", stored, "others", Map.of("work", stored)), ann.toMap());
+    }
+
+    @Test
+    void defaultsOfAConstructor_stayBesideAnAddition_andLoseToAnAssignment() {
+        ann.write(new Mailbox("name", Set.of("sent")));
+        bob.write(new Mailbox("date", Set.of("inbox", "spam")));
+
+        assertAgreeOn(new Mailbox("name", Set.of("inbox", "sent", "spam")));
     }
 }

@@ -65,12 +65,14 @@ final class DocumentsRule<U> implements UploadRule<U> {
             objects.document(name)
                     .read((Document document) -> document.hiddenParts(Policy.ofAny(type)))
                     .forEach((path, refusal) -> {
-                        if (refusal.getCause() != null) { // without a cause, the constructor accepts the part
+                        if (refusal.getCause() != null) { // without a cause, a removal has left the part
                             faults.put(path.names(), reasonOf(refusal));
                         }
                     });
             Optional<?> unused = objects.document(name)
-                    .read(document -> document.isVacant() ? Optional.empty() : Optional.of(document.readAny(type)));
+                    .read(document -> document.lacksRecord(Policy.ofAny(type))
+                            ? Optional.empty()
+                            : Optional.of(document.readAny(type)));
         } catch (RuntimeException unreadable) { // the constructor of the record may throw anything
             faults.put(List.of(), reasonOf(unreadable));
         }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -276,5 +277,17 @@ final class ReadingWorkTest {
             write(job, "more");
         }));
         assertHas(List.of("secret", "own", "more"), afterItsReturn());
+    }
+
+    @Test
+    void editOfARecord_isNotTakenForWhatADeletionLeaves() {
+        send(ann, job -> job.document("task").write(new Task("a", "Roof", false, 0, List.of())));
+
+        ReplicaObjects work = setAside(job -> job.document("task").write(new Task("a", "Wall", false, 5, List.of())));
+
+        assertEquals(
+                Map.of("title", "Wall", "minutes", 5L), work.document("task").toMap());
+        assertEquals(
+                "Wall", work.document("task").find(Task.class).orElseThrow().title());
     }
 }

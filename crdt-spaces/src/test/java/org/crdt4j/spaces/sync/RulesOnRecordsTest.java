@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.document.OrElse;
@@ -16,6 +17,7 @@ import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.MemoryStore;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,12 @@ final class RulesOnRecordsTest {
 
     record Draft(boolean approved, String title) {}
 
+    record Badge(String name, @Nullable String role) {
+        Badge {
+            role = role == null ? "guest" : role;
+        }
+    }
+
     record Fee(int cents, @OrElse("19") int tax) {}
 
     record Visit(int id, String note, Fee fee, int rank) {}
@@ -66,6 +74,8 @@ final class RulesOnRecordsTest {
             settings -> settings,
             endpoint -> endpoint.rule(UploadRule.documents("roster", Roster.class))
                     .rule(UploadRule.readOnly("roster", Roster.class, "owner", "approved"))
+                    .rule(UploadRule.readOnly("badge", Badge.class, "role"))
+                    .rule(UploadRule.documents("open", Roster.class))
                     .rule(UploadRule.readOnly("draft", Draft.class, "approved"))
                     .rule(UploadRule.readOnly(
                             "offer", Offer.class, "fee", "visits.fee", "visits.rank", "extras.fee", "extras.rank")));
@@ -205,5 +215,37 @@ final class RulesOnRecordsTest {
 
         assertEquals(List.of(), refusals());
         assertEquals(new Draft(false, "August"), office.document("draft").read(Draft.class));
+    }
+
+    @Test
+    void removalOrDeletionBesideAnEdit_isAccepted() {
+        Roster roster = office.document("roster").read(Roster.class);
+        Processes.done(office.confirm(() -> office.document("open").write(roster)));
+        Space offline = ann.synced("s");
+        ann.goOffline("s");
+        offline.document("open").delete();
+        offline.document("roster").write(new Roster("Cy", false, "June", Map.of()));
+        Roster edited = new Roster("Cy", false, "May", Map.of("early", new Shift(7, 14)));
+        Processes.done(office.confirm(() ->
+                List.of("open", "roster").forEach(name -> office.document(name).write(edited))));
+        ann.goOnline();
+
+        assertEquals(List.of(), refusals());
+        assertEquals(
+                new Roster("Cy", false, "June", Map.of()),
+                office.document("roster").read(Roster.class));
+        assertEquals(Optional.empty(), office.document("open").find(Roster.class));
+    }
+
+    @Test
+    void defaultOfAConstructor_mayBeStoredInAProtectedComponent() {
+        ann.space("s").document("badge").write(new Badge("Ann", null));
+        assertEquals(List.of(), refusals());
+        assertEquals(
+                Map.of("name", "Ann", "role", "guest"), office.document("badge").toMap());
+
+        ann.space("s").document("badge").write(new Badge("Ann", "owner"));
+
+        assertEquals(List.of("clients cannot change 'role' of 'badge'"), refusals());
     }
 }

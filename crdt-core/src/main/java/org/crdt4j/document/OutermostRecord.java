@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.map.KeyStore;
+
+/** Reads and writes the record of a whole document, by the rule of {@link Remainders}. */
+final class OutermostRecord {
+
+    private static final List<List<String>> ROOT = List.of(List.of());
+
+    private final Document root;
+    private final Policy<?> policy;
+    private final Remainders rule;
+
+    OutermostRecord(Document root, Policy<?> unbound) {
+        this.root = root;
+        policy = root.bound(unbound);
+        rule = new Remainders(policy);
+    }
+
+    /** Returns the record. An absent one is read like a document without fields. */
+    Read read() {
+        Read read = rule.ofDocument(root);
+        return read == Read.None.REMOVED ? policy.absent(1) : read;
+    }
+
+    Optional<Object> find() {
+        Read read = root.isVacant() ? Read.None.ABSENT : rule.ofDocument(root);
+        return read instanceof Read.None || new NeededValues(policy).lacksProperty(read)
+                ? Optional.empty()
+                : Optional.of(read.orThrow());
+    }
+
+    /** Returns whether a deletion has left a part of the record. */
+    boolean isRemoved() {
+        return rule.ofDocument(root) == Read.None.REMOVED;
+    }
+
+    Causal<DotMap<Field, KeyStore<FieldStore>>> write(WritePlan.Purpose purpose, Read before, Object after) {
+        WritePlan plan = new WritePlan(root, purpose);
+        boolean replaces = purpose == WritePlan.Purpose.REPLACEMENT;
+        if (!replaces && before.is(after)) {
+            policy.compare(ROOT, before, after, plan.part()); // this only checks the record
+            return plan.run();
+        }
+        if (!root.isVacant() && (replaces || Remainders.isDeleted(root)) && isRemoved()) {
+            plan.afterRemoval(root::clear, rest -> compare(before, after, rest));
+            return plan.run();
+        }
+        if (before instanceof Read.Refused hidden && new NeededValues(policy).lacksProperty(hidden)) {
+            new NeededValues(policy).checkReplaceable("the document", hidden, after, plan); // find has not shown it
+        }
+        compare(before, after, plan);
+        return plan.run();
+    }
+
+    private void compare(Read before, Object after, WritePlan plan) {
+        policy.compare(ROOT, before, after, plan);
+        if (root.isVacant() || Remainders.isDeleted(root)) {
+            plan.additions.ofOutermost(true, null);
+            if (!root.isVacant() && !plan.isEmpty()) {
+                plan.add(() -> rule.rewriteRegisters(root, ROOT));
+            }
+        } else if (rule.leftBy(List.of(root), before, after).isPresent()) {
+            plan.additions.ofOutermost(true, null);
+            addNestedDocumentsAgain(after, plan);
+        } else if (!plan.isEmpty()) {
+            plan.additions.ofOutermost(false, new Presence(policy).lastingFieldIn(root));
+            Optional<Field> needed = new NeededValues(policy).unchangedField(root, before, after);
+            plan.afterUpdates(() -> Stream.of(plan.additions.witness(), needed)
+                    .flatMap(Optional::stream)
+                    .distinct()
+                    .forEach(root::markSeen));
+        }
+        if (plan.purpose == WritePlan.Purpose.REPLACEMENT && HiddenParts.mayHaveRemainders(root.frozenStore())) {
+            plan.add(() -> HiddenParts.clearRemainders(policy, root));
+        }
+        new Presence(policy).ensureIn(root, plan);
+    }
+
+    /* A reader would take a null for a lost value, so an edit within a list or a map has to leave a dot too. */
+    private void addNestedDocumentsAgain(Object after, WritePlan plan) {
+        if (!rule.hasAllRegisters(List.of(root))
+                || policy.components().stream()
+                        .anyMatch(each -> each.field().kind().isRegister() && each.contentIn(after) == null)) {
+            policy.components().stream()
+                    .filter(component -> !component.isOptional())
+                    .forEach(
+                            component -> plan.additions.ofNested(Place.all(root, ROOT, component.storedNames()), true));
+        }
+    }
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.internal.Contents;
+import org.crdt4j.map.KeyStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The edits of one write, or of one record within it. All checks are made while they are collected, so a refusal changes nothing. Not
+ * thread-safe.
+ */
+final class WritePlan {
+
+    /** What the application has called. */
+    enum Purpose {
+        /** A write of JSON or of a single item, which does not know the outermost record. */
+        FIELDS,
+        /** A write of the differences between two records. */
+        CHANGE,
+        /** A write that makes the document equal to a record. */
+        REPLACEMENT,
+        /** A write to an empty document, which only checks the changed values. */
+        TRIAL
+    }
+
+    private record Step(Runnable edit, boolean isDefault) {}
+
+    final Document root;
+    final Purpose purpose;
+    final Additions additions;
+    final MovedItems movedItems;
+    private final List<Step> steps = new ArrayList<>();
+    private final @Nullable WritePlan enclosing;
+
+    /* the present result for the component that is being compared, and the one that the application has read */
+    private @Nullable Supplier<Read> present;
+    private Read compared = Read.None.ABSENT;
+    private @Nullable Boolean isCurrent;
+
+    WritePlan(Document root, Purpose purpose) {
+        this(root, purpose, null);
+    }
+
+    private WritePlan(Document root, Purpose purpose, @Nullable WritePlan enclosing) {
+        this.root = root;
+        this.purpose = purpose;
+        this.enclosing = enclosing;
+        additions = enclosing == null ? new Additions() : enclosing.additions;
+        movedItems = enclosing == null ? new MovedItems() : enclosing.movedItems;
+    }
+
+    /** Returns an empty plan for a part of this write. */
+    WritePlan part() {
+        return new WritePlan(root, purpose, this);
+    }
+
+    boolean isEmpty() {
+        return steps.isEmpty();
+    }
+
+    void add(Runnable edit) {
+        steps.add(new Step(edit, false));
+    }
+
+    /** Adds edits that store a value which the record already reads from an absent field. */
+    void addDefaults(Consumer<WritePlan> planner) {
+        WritePlan part = part();
+        planner.accept(part);
+        part.steps.forEach(step -> steps.add(new Step(step.edit, true)));
+    }
+
+    /**
+     * Adds the edits of a record. Like every update, a stored default outlasts a concurrent removal. So the defaults of a record that exists
+     * run only beside another update of it, and those of a new record are left to the enclosing one.
+     */
+    void addRecord(WritePlan record, BooleanSupplier exists) {
+        List<Step> defaults = record.steps.stream().filter(Step::isDefault).toList();
+        if (!defaults.isEmpty() && exists.getAsBoolean()) {
+            record.steps.removeIf(Step::isDefault);
+            if (!record.isEmpty()) {
+                record.afterUpdates(() -> defaults.forEach(step -> step.edit.run()));
+            }
+        }
+        steps.addAll(record.steps);
+    }
+
+    /** Adds an edit that runs only if the earlier ones of this plan make a change that outlasts a concurrent removal. */
+    void afterUpdates(Runnable edit) {
+        List<Step> earlier = List.copyOf(steps);
+        steps.clear();
+        add(() -> {
+            int updates = additions.updates();
+            earlier.forEach(step -> step.edit.run());
+            if (additions.updates() != updates) {
+                edit.run();
+            }
+        });
+    }
+
+    /** Adds a removal and the edits that follow it. These depend on what is stored, so they are checked now and found again afterwards. */
+    void afterRemoval(Runnable removal, Consumer<WritePlan> planner) {
+        planner.accept(new WritePlan(root, purpose));
+        add(() -> {
+            removal.run();
+            WritePlan rest = part();
+            planner.accept(rest);
+            rest.steps.forEach(step -> step.edit.run());
+        });
+    }
+
+    /** Begins the comparison of the next component, given what the application has read and a way to read it now. */
+    void comparing(Read read, Supplier<Read> reader) {
+        compared = read;
+        present = reader;
+        isCurrent = null;
+    }
+
+    /**
+     * Returns whether a read would give the component that is being compared, or one around it, the value that the application has read. If
+     * that differs from what is stored, a constructor has then supplied it. Otherwise a change has arrived since, and has to stay.
+     */
+    boolean isCurrent() {
+        Supplier<Read> reader = present;
+        if (isCurrent == null) {
+            isCurrent = reader != null
+                    && Contents.areSame(
+                            ProtectedValue.orFault(() -> reader.get().comparable()), compared.comparable());
+        }
+        return isCurrent || (enclosing != null && enclosing.isCurrent());
+    }
+
+    /** Makes the edits, and returns one delta of them. */
+    Causal<DotMap<Field, KeyStore<FieldStore>>> run() {
+        return root.inOneWrite(additions, () -> steps.forEach(step -> step.edit.run()));
+    }
+}

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The outermost record is whole or absent after a deletion beside an edit, and no other write looks like a deletion. */
+final class DeletedRecordsTest extends TwoWriters {
+
+    record Boat(
+            @Nullable String name,
+            @Nullable String port,
+            @Nullable String flag,
+            Set<String> crew) {}
+
+    private static final Boat GULL = new Boat("Gull", "Cork", null, Set.of());
+    private static final Boat BLANK = new Boat(null, null, null, Set.of());
+
+    static List<Boat> edits() {
+        return List.of(
+                new Boat("Gull", "Vigo", null, Set.of()),
+                new Boat("Gull", "Cork", "IE", Set.of()),
+                new Boat("Gull", "Cork", null, Set.of("Eve")));
+    }
+
+    private void assertFound(@Nullable Boat expected) {
+        assertAgreeOn(expected == null ? BLANK : expected);
+        assertEquals(Optional.ofNullable(expected), ann.find(Boat.class));
+        assertEquals(Optional.ofNullable(expected), bob.find(Boat.class));
+    }
+
+    @ParameterizedTest
+    @MethodSource("edits")
+    void recordThatHasLostARegister_isAbsent_andNoPartOfTheNextOne(Boat edited) {
+        bothHave(GULL);
+        ann.delete();
+        bob.write(edited);
+        assertFound(null);
+
+        bob.update(Boat.class, it -> new Boat("Tern", it.port(), it.flag(), it.crew()));
+
+        assertFound(new Boat("Tern", null, null, Set.of()));
+        assertEquals(Map.of("name", "Tern"), ann.toMap());
+    }
+
+    @ParameterizedTest
+    @MethodSource("edits")
+    void nullsBesideAnEdit_areNoDeletion(Boat edited) {
+        bothHave(GULL);
+        ann.write(new Boat("Gull", "Cork", null, Set.of("Eve")));
+        ann.write(new Boat(null, null, null, Set.of("Eve")));
+        bob.write(edited);
+
+        assertFound(new Boat(null, "Vigo".equals(edited.port()) ? "Vigo" : null, edited.flag(), Set.of("Eve")));
+    }
+
+    @Test
+    void removalOfTheFirstFieldsInJson_isNoDeletion() {
+        ann.write(GULL);
+        bothHave(new Boat("Gull", "Cork", null, Set.of("Eve")));
+        ann.write(Map.of("crew", List.of("Eve")));
+        bob.write(new Boat("Gull", "Cork", "IE", Set.of("Eve")));
+
+        assertFound(new Boat(null, null, "IE", Set.of("Eve")));
+        assertEquals(Map.of("crew", List.of("Eve"), "flag", "IE"), ann.toMap());
+    }
+
+    @Test
+    void recordThatLosesNoRegister_staysWithTheAddition() {
+        bothHave(new Boat(null, null, null, Set.of("Ann")));
+        ann.delete();
+        bob.write(new Boat(null, null, null, Set.of("Ann", "Bob")));
+
+        assertFound(new Boat(null, null, null, Set.of("Bob")));
+    }
+
+    @Test
+    void assignmentByPath_leavesNoRecord() {
+        bothHave(GULL);
+        ann.delete();
+        bob.update(it -> it.at("port").assign("Vigo"));
+
+        assertFound(null);
+    }
+
+    @Test
+    void changedCopyOfADeletedRecord_isStoredWithAllItsRegisters() {
+        ann.write(GULL);
+        ann.delete();
+
+        ann.write(GULL, edits().get(0));
+
+        assertFound(edits().get(0));
+    }
+
+    @ParameterizedTest
+    @MethodSource("edits")
+    void restore_bringsBackTheRecordAndItsAbsence(Boat edited) {
+        bothHave(GULL);
+        ann.delete();
+        bob.write(edited);
+        Replica whole = RemovedRecordsTest.copyOf(madrid);
+        exchange();
+        Replica deleted = RemovedRecordsTest.copyOf(madrid);
+
+        ReplicaHost.of(dublin).past().restore(whole, any -> true);
+        assertFound(edited);
+        ReplicaHost.of(dublin).past().restore(deleted, any -> true);
+        assertFound(null);
+    }
+}

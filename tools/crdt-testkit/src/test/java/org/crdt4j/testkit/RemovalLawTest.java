@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeById;
+import org.crdt4j.document.MergeByKey;
+import org.crdt4j.document.OrElse;
+import org.crdt4j.document.PlainValues;
+import org.crdt4j.internal.RecordPart;
+import org.crdt4j.internal.RecordType;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedDocument;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Three replicas edit, remove and add records again. The document is always readable and writable, each shown register has a value that
+ * some replica has written there, and only a deletion makes the outermost record absent.
+ */
+@Tag("slow")
+final class RemovalLawTest {
+
+    record Span(int from, int to) {
+        Span {
+            if (from > to) {
+                throw new IllegalArgumentException("it ends before it begins");
+            }
+        }
+    }
+
+    record Room(String name, Span open, Set<String> keys) {
+        Room {
+            Objects.requireNonNull(name);
+        }
+    }
+
+    record Seat(int id, String guest, @MergeAs(Kind.COUNTER) int bags) {
+        Seat {
+            if (bags % 3 == 2) {
+                throw new IllegalArgumentException("the bags do not fit");
+            }
+        }
+    }
+
+    record Wall(
+            String colour,
+            Set<String> pictures,
+            @MergeAs(Kind.TEXT) String notes) {}
+
+    record Hall(
+            String name,
+            @MergeByKey Map<Integer, Room> rooms,
+            Optional<Wall> wall,
+            @MergeById("id") List<Seat> seats) {}
+
+    record Row(@MergeById("id") List<Seat> seats, Optional<Span> open) {}
+
+    record Card(
+            String name,
+            String city,
+            Optional<String> phone,
+            @MergeAs(Kind.FLAG) boolean starred) {}
+
+    record Desk(
+            @OrElse("oak") String wood,
+            int width,
+            Wall wall,
+            @MergeByKey Map<Integer, Card> cards) {}
+
+    record Nook(Optional<Card> card, Optional<Wall> wall, Optional<String> name) {}
+
+    @ParameterizedTest
+    @ValueSource(classes = {Hall.class, Row.class, Card.class, Wall.class, Desk.class, Nook.class})
+    void randomHistories(Class<? extends Record> type) {
+        for (int seed = 0; seed < 60 * Integer.getInteger("crdt4j.scale", 1); seed++) {
+            Run<?> run = new Run<>(type, new Random(new SplittableRandom(seed).nextLong()));
+            try {
+                run.play(seed % 3 != 0);
+            } catch (RuntimeException | AssertionError failure) {
+                throw new AssertionError(
+                        "seed " + seed + ": " + failure + "\n" + String.join("\n", run.steps), failure);
+            } finally {
+                run.replicas.forEach(Replica::close);
+            }
+        }
+    }
+
+    private static final class Run<R extends Record> {
+        private final Class<R> type;
+        private final Random random;
+        private final Shape shape;
+        private final List<Replica> replicas = new ArrayList<>();
+        private final List<String> steps = new ArrayList<>();
+        private final List<R> records = new ArrayList<>();
+        private final Set<String> written = new HashSet<>();
+
+        Run(Class<R> type, Random random) {
+            this.type = type;
+            this.random = random;
+            shape = new Shapes(Map.of()).of(type);
+            for (int id = 1; id <= 3; id++) {
+                replicas.add(Replica.builder("r" + id)
+                        .id(ReplicaId.of(id))
+                        .time(() -> Instant.ofEpochSecond(1, 1_000_000L * steps.size()))
+                        .open());
+            }
+        }
+
+        void play(boolean deletes) {
+            write(replicas.get(0), type.cast(shape.random(random, 0)));
+            replicas.forEach(to -> send(replicas.get(0), to));
+            for (int step = 0; step < 30; step++) {
+                Replica replica = pick(replicas);
+                int choice = random.nextInt(20);
+                if (choice < 7) {
+                    send(pick(replicas), replica);
+                } else if (choice == 7 && deletes) {
+                    steps.add(replica.name() + " deletes");
+                    replica.document("it").delete();
+                } else if (choice == 8) {
+                    write(replica, pick(records));
+                } else {
+                    find(replica).ifPresent(record -> edit(replica, record));
+                }
+                check(replica, deletes);
+            }
+            replicas.forEach(from -> replicas.forEach(to -> send(from, to)));
+            for (Replica replica : replicas) {
+                check(replica, deletes);
+                assertEquals(find(replicas.get(0)), find(replica));
+            }
+            write(replicas.get(0), records.get(0));
+        }
+
+        private <T> T pick(List<T> all) {
+            return all.get(random.nextInt(all.size()));
+        }
+
+        private Optional<R> find(Replica replica) {
+            return replica.document("it").find(type);
+        }
+
+        private void send(Replica from, Replica to) {
+            if (!from.equals(to)) {
+                steps.add(from.name() + " sends to " + to.name());
+                from.deltasSince(to.version()).forEach(to::receive);
+            }
+        }
+
+        private void edit(Replica replica, R record) {
+            try {
+                write(replica, type.cast(pick(shape.editsOf(record, random, 0)).applyTo(record)));
+            } catch (RecordEdit.Unfit refused) {
+                steps.add("a constructor refuses an edit");
+            }
+        }
+
+        private void write(Replica replica, R record) {
+            ReplicatedDocument document = replica.document("it");
+            boolean replaces = find(replica).isEmpty() || random.nextInt(3) == 0;
+            steps.add(replica.name() + (replaces ? " writes " : " updates to ") + PlainValues.of(record));
+            records.add(record);
+            forEachRegister("", record, written::add);
+            if (replaces) {
+                document.write(record);
+                assertTrue(document.hiddenParts(type).values().stream().allMatch(reason -> reason.contains("refuses")));
+            } else {
+                replica.update(transaction -> transaction.document("it").update(type, any -> record));
+            }
+            assertEquals(Optional.of(record), find(replica));
+        }
+
+        private void check(Replica replica, boolean mayBeAbsent) {
+            Optional<R> found = find(replica);
+            assertTrue(mayBeAbsent || found.isPresent(), "the record is absent without a deletion");
+            assertEquals(
+                    found.orElseGet(() -> replica.document("none").read(type)),
+                    replica.document("it").read(type));
+            forEachRegister(
+                    "",
+                    found,
+                    value -> assertTrue(
+                            written.contains(value), () -> replica.name() + " shows " + value + " in " + found));
+            VersionVector version = replica.version();
+            replica.document("it").update(type, same -> same);
+            assertEquals(version, replica.version());
+        }
+    }
+
+    /* Passes on the path and the value of each register. */
+    private static void forEachRegister(String path, @Nullable Object value, Consumer<String> action) {
+        if (value instanceof Record) {
+            for (RecordPart part : RecordType.of(value.getClass()).parts()) {
+                Object content = part.valueIn(value);
+                boolean isText = part.genericType().getTypeName().equals("java.util.Optional<java.lang.String>");
+                if (part.annotation(MergeAs.class) == null) {
+                    forEachRegister(path + "/" + part.name(), isText ? String.valueOf(content) : content, action);
+                }
+            }
+        } else if (value instanceof Optional<?> optional) {
+            optional.ifPresent(record -> forEachRegister(path, record, action));
+        } else if (value instanceof Map<?, ?> map) {
+            map.forEach((key, record) -> forEachRegister(path + "/" + key, record, action));
+        } else if (value instanceof List<?> seats) {
+            seats.forEach(seat -> forEachRegister(path + "/" + ((Seat) seat).id(), seat, action));
+        } else if (!(value instanceof Set)) {
+            action.accept(path + " = " + value);
+        }
+    }
+}
