@@ -13,9 +13,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,7 +100,9 @@ final class SameBehaviourTest {
 
     @Test
     void eachListedDifference_isOfAProgram() throws IOException {
-        List<String> names = programs().stream().map(Program::name).toList();
+        List<String> names = Stream.concat(
+                        programs().stream().map(Program::name), Stream.of(RecordHistoriesTest.PROGRAM))
+                .toList();
         differences()
                 .keySet()
                 .forEach(place -> assertTrue(names.contains(place.output.split(": ", -1)[0]), place::toString));
@@ -119,6 +124,15 @@ final class SameBehaviourTest {
             outputs.put(name + ": " + objectAndValue[0], objectAndValue[1]);
         }
         return outputs;
+    }
+
+    /** Returns the outputs of a program that {@code differences.txt} lists for a release. */
+    static Set<String> listedFor(ReleasedVersion release, String program) throws IOException {
+        String prefix = program + ": ";
+        return differences().keySet().stream()
+                .filter(place -> place.release.equals(release.toString()) && place.output.startsWith(prefix))
+                .map(place -> place.output.substring(prefix.length()))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Map<Place, String> differences() throws IOException {
