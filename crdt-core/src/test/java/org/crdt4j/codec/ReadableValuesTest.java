@@ -9,6 +9,7 @@ import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoSerializable;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -90,6 +91,36 @@ final class ReadableValuesTest {
         Deadline deadline = new Deadline();
         deadline.setTime(5);
         assertRefused(deadline, "Date.fastTime");
+    }
+
+    static final class Frozen<T> extends AbstractList<T> {
+        private final List<T> elements;
+
+        private Frozen(List<T> elements) {
+            this.elements = elements;
+        }
+
+        static <T> Frozen<T> copyOf(Collection<T> elements) {
+            return new Frozen<>(List.copyOf(elements));
+        }
+
+        @Override
+        public T get(int index) {
+            return elements.get(index);
+        }
+
+        @Override
+        public int size() {
+            return elements.size();
+        }
+    }
+
+    record Grid(Frozen<Frozen<Integer>> rows) {}
+
+    @Test
+    void immutableCollectionOfALibrary_isCreatedByItsCopyOf() {
+        Grid grid = new Grid(Frozen.copyOf(List.of(Frozen.copyOf(List.of(1, 2)))));
+        assertEquals(2, copyOf(grid).rows().get(0).get(1));
     }
 
     record Ranking(SortedSet<Integer> scores) {}
