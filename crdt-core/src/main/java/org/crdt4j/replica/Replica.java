@@ -167,10 +167,16 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
         clock = new ClockCorrection(name, state, updates, lookup);
         Retention retention = new Retention(state, time, builder.retention);
-        RightsRequests rights =
-                new RightsRequests(state.identity(), state.objects(), state.received(), replicaLock, updates, time);
         retirement = new RetirementCoordinator(
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
+        RightsRequests rights = new RightsRequests(
+                state.identity(),
+                state.objects(),
+                state.received(),
+                replicaLock,
+                updates,
+                time,
+                retirement.handover()::lend);
         automation = newAutomation(builder);
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
         ForgetAfter forgetting = builder.forgetting();

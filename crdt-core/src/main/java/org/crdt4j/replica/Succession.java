@@ -19,6 +19,8 @@ import org.crdt4j.replica.identity.RetirementCoordinator;
  * keeper.succession().passOn(fresh.id()); // the fresh one goes on as the old one as soon as it has all that the old one had
  * }</pre>
  *
+ * <p>While an identity is unused, the replica that keeps it answers requests for its rights in bounded counters.
+ *
  * <p>Only replicas without a storage take part: one with a storage restarts with its own identity. A node of crdt-net does all this
  * automatically. Thread-safe.
  */
@@ -75,6 +77,18 @@ public final class Succession {
      */
     public boolean handOver(ReplicaId heir) {
         return handover.handOver(Objects.requireNonNull(heir, "heir"));
+    }
+
+    /**
+     * Like {@link #handOver}, for a replica that will receive nothing more: the heir also gets the identities that are still on their way to
+     * this one. So it makes an event even if this replica has made none. A replica with a storage gives only its unused identities.
+     *
+     * @param heir a replica that had not begun to leave when this one did
+     * @return false if the heir has handed over to this replica
+     */
+    @InternalApi
+    public boolean leave(ReplicaId heir) {
+        return handover.leave(Objects.requireNonNull(heir, "heir"));
     }
 
     /**

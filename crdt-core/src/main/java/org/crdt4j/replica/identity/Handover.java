@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +42,8 @@ public final class Handover implements Upkeep {
      *   number, and with the counts of its predecessor.
      * - An owner that ends passes on its identities. One that was given to it concurrently belongs to the new owner of its identity, which
      *   records itself as the owner before it gives that identity away.
+     * - A newcomer may leave while it is given the identity of its own heir. The owners then form a cycle, which belongs to the giver.
+     * - The owner of an unused identity may take its rights in bounded counters. The next owner waits for those events too.
      * - If an owner disappears without a handover, the member that retires it removes its elements. That gives nobody an identity, so it
      *   is safe if the owner was only cut off; the owner then adds the element of the identity that it uses again.
      *
@@ -61,6 +64,7 @@ public final class Handover implements Upkeep {
     private final Supplier<ReplicaId> identities;
     private final boolean takesPart;
     private final InternalSet<Turn> handedOver;
+    private final HandoverNotes notes;
 
     /* identities that this replica has never used, and no other will */
     private final List<ReplicaId> unused = new ArrayList<>(0);
@@ -93,6 +97,7 @@ public final class Handover implements Upkeep {
         this.identities = identities;
         this.takesPart = takesPart;
         this.handedOver = new InternalSet<>(state.objects(), OBJECT, Turn::parse);
+        this.notes = new HandoverNotes(state.objects(), OBJECT);
     }
 
     /* An identity that was handed over. While it waits for a newcomer, it names its last user: that replica has left, even if peers only now learn
@@ -136,23 +141,77 @@ public final class Handover implements Upkeep {
             if (!takesPart || hasNothing || isMine(heir, turns)) {
                 return false;
             }
-            ReplicaId own = state.id();
-            ReplicaId self = self();
-            update(set -> {
-                for (Turn turn : turns) {
-                    if (turn.identity.equals(own)) {
-                        set.remove(turn.toText());
-                    } else if (isMine(turn.owner, turns)) {
-                        replace(set, turn, new Turn(turn.identity, turn.lives, heir, turn.waits() ? turn.last : self));
-                    }
-                }
-                set.add(new Turn(own, livesBefore + 1, heir, self).toText());
-            });
-            goOnAs.accept(identities.get(), 0);
-            livesBefore = 0;
-            name = null;
+            end(heir, turns, null);
             return true;
         });
+    }
+
+    /** Gives an heir all identities of this replica, including those that are still on their way to it. */
+    public boolean leave(ReplicaId heir) {
+        return replicaLock.changing(() -> {
+            List<Turn> turns = handedOver.elements();
+            if (isMine(heir, turns)) {
+                return false;
+            }
+            newcomers = Collections.emptySet();
+            if (takesPart) {
+                end(heir, turns, name);
+            } else if (turns.stream().anyMatch(turn -> isMine(turn.owner, turns))) {
+                update(set -> giveUnused(set, heir, turns));
+            }
+            return true;
+        });
+    }
+
+    /* What peers still give to the forwarded name follows the present identity, instead of belonging to this replica. */
+    private void end(ReplicaId heir, List<Turn> turns, @Nullable ReplicaId forwarded) {
+        ReplicaId own = state.id();
+        update(set -> {
+            giveUnused(set, heir, turns);
+            turns.stream().filter(turn -> turn.identity.equals(own)).forEach(turn -> set.remove(turn.toText()));
+            set.add(new Turn(own, livesBefore + 1, heir, self()).toText());
+            if (forwarded != null) {
+                notes.used(set, own, forwarded, livesBefore + 1);
+            }
+        });
+        unused.remove(forwarded);
+        goOnAs.accept(identities.get(), 0);
+        livesBefore = 0;
+        name = null;
+    }
+
+    private void giveUnused(AddWinsSet<String> set, ReplicaId heir, List<Turn> turns) {
+        for (Turn turn : turns) {
+            if (!turn.identity.equals(state.id()) && isMine(turn.owner, turns)) {
+                replace(set, turn, new Turn(turn.identity, turn.lives, heir, turn.waits() ? turn.last : self()));
+            }
+        }
+    }
+
+    /**
+     * Lets this replica take rights of an unused identity, if it owns that identity and has all its events. The caller must hold the
+     * replica's lock.
+     *
+     * @param taking takes the rights, with events of this replica
+     * @return whether this replica owns the identity
+     */
+    public boolean lend(ReplicaId identity, Runnable taking) {
+        List<Turn> turns = handedOver.elements();
+        Optional<Turn> kept = turns.stream()
+                .filter(turn -> turn.identity.equals(identity) && isFree(turn, turns))
+                .findFirst();
+        long before = state.identity().lastEvent();
+        kept.ifPresent(turn -> {
+            taking.run();
+            long last = state.identity().lastEvent();
+            if (last > before) {
+                update(set -> {
+                    putDown(set, turns);
+                    notes.lent(set, identity, state.id(), last);
+                });
+            }
+        });
+        return kept.isPresent();
     }
 
     /** Gives an unused identity to a newcomer, now or when there is one; returns whether it got one now. */
@@ -173,7 +232,7 @@ public final class Handover implements Upkeep {
      * @param includesGiven whether to include those that a successor has, or may have, without having made an event
      */
     public Set<ReplicaId> ended(boolean includesGiven) {
-        Set<ReplicaId> ended = new HashSet<>();
+        Set<ReplicaId> ended = new HashSet<>(notes.users().keySet());
         VersionVector clock = handedOver.clock();
         for (Turn turn : handedOver.elements()) {
             if ((turn.waits() || includesGiven)
@@ -198,6 +257,7 @@ public final class Handover implements Upkeep {
         List<Turn> turns = handedOver.elements();
         return !isMine(newcomer, turns)
                 && state.received().max(newcomer) == 0
+                && !notes.users().containsKey(newcomer)
                 && turns.stream().noneMatch(turn -> turn.isAbout(newcomer));
     }
 
@@ -211,6 +271,7 @@ public final class Handover implements Upkeep {
         update(set -> {
             putDown(set, turns);
             replace(set, given, new Turn(given.identity, given.lives, newcomer, null));
+            notes.gave(set, given.identity, self());
         });
         return true;
     }
@@ -254,17 +315,20 @@ public final class Handover implements Upkeep {
                 .filter(turn -> !turn.waits() || !hasRights(turn.identity))
                 .toList();
         if (!useless.isEmpty()) {
-            update(set -> useless.forEach(turn -> set.remove(turn.toText())));
+            update(set -> useless.forEach(turn -> {
+                set.remove(turn.toText());
+                notes.abandon(set, turn.identity);
+            }));
         }
         return Stream.concat(Stream.of(member), ended.stream().map(Turn::identity))
                 .toList();
     }
 
     /* an owner may have handed over its own identity at the same time */
-    private static ReplicaId lastOwner(Turn turn, List<Turn> turns) {
+    private ReplicaId lastOwner(Turn turn, List<Turn> turns) {
         ReplicaId owner = turn.owner;
         for (int steps = 0; steps < turns.size(); steps++) {
-            ReplicaId last = owner;
+            ReplicaId last = notes.users().getOrDefault(owner, owner);
             Optional<Turn> next =
                     turns.stream().filter(other -> other.identity.equals(last)).findFirst();
             if (next.isEmpty()) {
@@ -384,33 +448,60 @@ public final class Handover implements Upkeep {
         return !turn.identity.equals(state.id())
                 && !state.received().isRetired(turn.identity)
                 && isMine(turn.owner, turns)
-                && isComplete(turn.identity);
+                && isComplete(turn.identity, turns);
     }
 
+    /* Follows the heirs of the replicas that have ended. */
     private boolean isMine(ReplicaId owner, List<Turn> turns) {
+        List<Turn> path = new ArrayList<>();
+        List<Turn> returned = new ArrayList<>();
         ReplicaId present = owner;
-        for (int steps = 0; steps <= turns.size(); steps++) {
-            if (present.equals(state.id()) || unused.contains(present)) {
+        while (!unused.contains(present)) {
+            ReplicaId last = notes.users().getOrDefault(present, present);
+            if (last.equals(state.id())) {
                 return true;
             }
-            ReplicaId last = present;
-            Optional<Turn> next =
-                    turns.stream().filter(turn -> turn.identity.equals(last)).findFirst();
-            if (next.isEmpty() || !isComplete(last)) {
+            Turn next = turns.stream()
+                    .filter(turn -> turn.identity.equals(last))
+                    .findFirst()
+                    .orElse(null);
+            if (next == null || !isComplete(last, turns)) {
                 return false;
             }
-            present = next.get().owner;
+            int cycle = path.indexOf(next);
+            if (cycle < 0) {
+                path.add(next);
+                present = next.owner;
+                continue;
+            }
+            Turn gift = giftIn(path.subList(cycle, path.size()));
+            if (gift == null || returned.contains(gift)) {
+                return false;
+            }
+            returned.add(gift);
+            path.clear();
+            present = notes.giverOf(gift.identity).orElseThrow();
         }
-        return false;
+        return true;
+    }
+
+    /* All replicas choose the same one, wherever they enter the cycle. */
+    private @Nullable Turn giftIn(List<Turn> cycle) {
+        return cycle.stream()
+                .filter(turn -> !turn.waits() && notes.giverOf(turn.identity).isPresent())
+                .min(Comparator.comparing(Turn::identity))
+                .orElse(null);
     }
 
     /* Whether all events of an identity have arrived; its last event is the handover. Waiting operations count as missing, since their numbers
-     * would be used again. */
-    private boolean isComplete(ReplicaId identity) {
+     * would be used again. Each owner replaces the element of the one before, so a second element shows that the change of one is missing. */
+    private boolean isComplete(ReplicaId identity, List<Turn> turns) {
         long last = handedOver.clock().get(identity);
         return last > 0
                 && state.received().contiguous(identity) == last
                 && state.received().max(identity) == last
+                && turns.stream().filter(turn -> turn.identity.equals(identity)).count() == 1
+                && notes.areLoansKnown(identity, state.received())
                 && !isAnyOperationPending();
     }
 

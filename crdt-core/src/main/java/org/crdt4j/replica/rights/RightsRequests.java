@@ -40,10 +40,18 @@ public final class RightsRequests implements Upkeep {
     /* A request is an element of an internal set, so it spreads like any other change, even through replicas that do not know requests. It
      * names the one replica that should answer, so that the rights are not given twice. That replica transfers what it has, up to the
      * amount, and removes the request. The requester removes unanswered requests and then asks other replicas. An expired request is
-     * ignored: its author may have ended, and the rights would be lost. */
+     * ignored: its author may have ended, and the rights would be lost. For an identity that was handed over and is unused, the replica
+     * that keeps it answers. */
 
     /** The name of the internal object that holds the requests. */
     public static final String OBJECT = "\u0000rights";
+
+    /** The unused identities that this replica keeps. */
+    @FunctionalInterface
+    public interface Keeper {
+        /** Runs an action that takes rights of an identity, if this replica keeps that identity; returns whether it does. */
+        boolean lend(ReplicaId identity, Runnable taking);
+    }
 
     private static final long LONGEST_ROUND_NANOS = 1_000_000_000;
     private static final int MIN_ROUNDS = 4;
@@ -54,6 +62,7 @@ public final class RightsRequests implements Upkeep {
     private final ReplicaLock replicaLock;
     private final Updates updates;
     private final Clock time;
+    private final Keeper keeper;
     private final InternalSet<Request> open;
     private List<Waiter> waiting = Collections.emptyList();
 
@@ -67,13 +76,15 @@ public final class RightsRequests implements Upkeep {
             Received received,
             ReplicaLock replicaLock,
             Updates updates,
-            Clock time) {
+            Clock time,
+            Keeper keeper) {
         this.identity = identity;
         this.objects = objects;
         this.received = received;
         this.replicaLock = replicaLock;
         this.updates = updates;
         this.time = time;
+        this.keeper = keeper;
         this.open = new InternalSet<>(objects, OBJECT, Request::parse);
     }
 
@@ -162,10 +173,13 @@ public final class RightsRequests implements Upkeep {
 
     /* Returns no waiter if this replica has enough rights, or if all replicas together have too few. */
     private Optional<Waiter> ask(String counter, BigInteger amount, long nanos, Set<ReplicaId> silent) {
+        for (ReplicaId owner : rights(counter).keySet()) {
+            if (own(counter).compareTo(amount) < 0) {
+                takeIfKept(owner, counter);
+            }
+        }
         BigInteger lacking = amount.subtract(own(counter));
-        Map<ReplicaId, BigInteger> rights = counter(counter)
-                .map(entry -> entry.hold(BoundedCounter::rights))
-                .orElse(Map.of());
+        Map<ReplicaId, BigInteger> rights = rights(counter);
         BigInteger all = rights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
         if (nanos <= 0 || lacking.signum() <= 0 || all.compareTo(amount) < 0) {
             return Optional.empty();
@@ -243,23 +257,38 @@ public final class RightsRequests implements Upkeep {
 
     private void answerAll() {
         if (!open.clock().equals(readAt) || (readAs != null && !readAs.equals(identity.id()))) {
-            open.elements().stream()
-                    .filter(request -> request.giver.equals(identity.id()))
-                    .forEach(this::answer);
+            open.elements().forEach(this::answer);
             readAs = identity.id();
             readAt = open.clock();
         }
     }
 
     private void answer(Request request) {
-        BigInteger given = own(request.counter).min(BigInteger.valueOf(request.amount));
         boolean isLate = time.millis() - HybridClock.DEFAULT_MAX_SKEW.toMillis() > request.until;
-        if (given.signum() <= 0 || isLate || received.isRetired(request.taker)) {
+        if (isLate
+                || received.isRetired(request.taker)
+                || !(request.giver.equals(identity.id()) || takeIfKept(request.giver, request.counter))) {
+            return;
+        }
+        BigInteger given = own(request.counter).min(BigInteger.valueOf(request.amount));
+        if (given.signum() <= 0 || request.taker.equals(identity.id())) {
             return;
         }
         counter(request.counter)
                 .ifPresent(entry -> updates.update(entry, crdt -> crdt.transfer(Exact.toLong(given), request.taker)));
         update(set -> set.remove(request.toText()));
+    }
+
+    /* Takes all rights that an unused identity has in one counter, since no other replica can use them meanwhile. */
+    private boolean takeIfKept(ReplicaId unused, String counter) {
+        return keeper.lend(
+                unused,
+                () -> counter(counter)
+                        .ifPresent(entry -> updates.update(entry, crdt -> crdt.reclaim(unused, identity.id()))));
+    }
+
+    private Map<ReplicaId, BigInteger> rights(String counter) {
+        return counter(counter).map(entry -> entry.hold(BoundedCounter::rights)).orElse(Map.of());
     }
 
     private BigInteger own(String counter) {
