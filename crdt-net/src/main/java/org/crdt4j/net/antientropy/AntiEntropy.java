@@ -87,6 +87,7 @@ public final class AntiEntropy {
     private long dueAt;
 
     private boolean isCompared;
+    private boolean hasHadAnswer;
 
     /** The peer that gets a digest outside the rounds, at {@code sourceDueAt}; null if there is none. */
     private @Nullable PeerTimes source;
@@ -307,6 +308,7 @@ public final class AntiEntropy {
             return false;
         }
         asked = null;
+        hasHadAnswer = true;
         PeerTimes next = peers.values().stream()
                 .min(Comparator.comparingLong(other -> other.compared))
                 .orElseThrow();
@@ -327,6 +329,24 @@ public final class AntiEntropy {
             isAnswerComing = true;
             askedUntil = Math.min(now + pace.answer() / STALL_TIMEOUT_DIVISOR, askedAtMostUntil);
         }
+    }
+
+    /**
+     * Asks no other peer while the answer of this one goes on, however long it has taken. That is for the first transfer, in which every
+     * peer would send all data. Later, a slow peer must not delay what the others have.
+     *
+     * @param now the time at which some of the answer has arrived
+     */
+    public void waitFor(ReplicaId peer, long now) {
+        PeerTimes known = peers.get(peer);
+        if (known != null && known == asked) {
+            askedUntil = now + pace.answer();
+        }
+    }
+
+    /** Returns whether any peer has completed an answer that it was asked for. */
+    public boolean hasHadAnswer() {
+        return hasHadAnswer;
     }
 
     /**

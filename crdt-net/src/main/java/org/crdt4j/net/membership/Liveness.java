@@ -78,7 +78,7 @@ public final class Liveness {
     }
 
     /**
-     * Notes that a whole message arrived. Parts of a message do not count; otherwise a peer that sends one byte a minute would seem alive.
+     * Notes that a message or a part of one arrived. This does not extend the time for the handshake.
      *
      * @param now the time
      */

@@ -124,15 +124,20 @@ public final class PartialView {
      * @param isNeeded whether the link to a peer must stay; a few such links count towards the limit
      * @return randomly chosen peers, none if there is no surplus
      */
-    public List<ReplicaId> toShed(Collection<ReplicaId> linked, Predicate<ReplicaId> isNeeded) {
-        List<ReplicaId> others = linked.stream().filter(isNeeded.negate()).toList();
+    public <L> List<L> toShed(Collection<L> linked, Predicate<L> isNeeded) {
+        List<L> others = linked.stream().filter(isNeeded.negate()).toList();
         int counted = others.size() + Math.min(linked.size() - others.size(), MAX_LINKS - MIN);
         return choose(Math.max(0, counted - MAX_LINKS + 1) / 2, others);
     }
 
-    private List<ReplicaId> choose(int most, Collection<ReplicaId> from) {
-        List<ReplicaId> candidates = new ArrayList<>(from);
-        List<ReplicaId> chosen = new ArrayList<>();
+    /** Returns whether so many links are enough for a node, until it has replaced one that it closes at the request of a peer. */
+    public static boolean areEnough(long links) {
+        return links >= MIN - 1;
+    }
+
+    private <T> List<T> choose(int most, Collection<T> from) {
+        List<T> candidates = new ArrayList<>(from);
+        List<T> chosen = new ArrayList<>();
         while (chosen.size() < most && !candidates.isEmpty()) {
             int index = random.nextInt(candidates.size());
             chosen.add(candidates.get(index));

@@ -36,6 +36,9 @@ final class Prober {
      */
     private static final int TURNS = 4;
 
+    /** The most members without a link that are probed in one period, beside the member of that period. */
+    private static final int MAX_EXTRA = 32;
+
     /** A member to probe soon, and since when it has been in doubt. */
     private record Doubt(ReplicaId member, long since) {}
 
@@ -103,6 +106,10 @@ final class Prober {
     private final Deque<Doubt> urgent = new ArrayDeque<>();
     private final Map<Long, Relayed> relayed = new LinkedHashMap<>();
     private @Nullable Probe probe;
+
+    /** By token, the further probes of this period. One at a time would take minutes after many members have ended together. */
+    private final Map<Long, Probe> extra = new LinkedHashMap<>();
+
     private int missed;
     private long nextAt;
     private long probes;
@@ -149,6 +156,10 @@ final class Prober {
             probe.answered = true;
             return;
         }
+        Probe further = extra.get(token);
+        if (further != null) {
+            further.answered = true;
+        }
         Relayed mine = relayed.remove(token);
         if (mine != null) {
             world.send().accept(mine.asker, new LinkMessage.Pong(mine.token));
@@ -157,8 +168,9 @@ final class Prober {
 
     /** Notes that a relay got no answer either. */
     void refused(long token) {
-        if (probe != null && probe.token == token && probe.nacks < probe.asked) {
-            probe.nacks++;
+        Probe refused = probe != null && probe.token == token ? probe : extra.get(token);
+        if (refused != null && refused.nacks < refused.asked) {
+            refused.nacks++;
         }
     }
 
@@ -188,6 +200,8 @@ final class Prober {
             if (over != null) {
                 judge(over, now);
             }
+            extra.values().forEach(further -> judgeExtra(further, now));
+            extra.clear();
             begin(now);
         }
     }
@@ -239,6 +253,38 @@ final class Prober {
             ping(target, begun.token, now);
         } else {
             askOthers(begun, now);
+            beginExtra(target, now);
+        }
+    }
+
+    private void beginExtra(ReplicaId first, long now) {
+        for (Iterator<Doubt> each = urgent.iterator(); each.hasNext() && extra.size() < MAX_EXTRA; ) {
+            Doubt doubt = each.next();
+            if (!doubt.member.equals(first)
+                    && !sessions.contains(doubt.member)
+                    && world.isWatched().test(doubt.member)) {
+                each.remove();
+                probes++;
+                Probe further = new Probe(doubt, false, random.nextLong(), now, Long.MAX_VALUE);
+                extra.put(further.token, further);
+                askOthers(further, now);
+            }
+        }
+    }
+
+    /* Only a clear result counts. The health of this node is judged once in a period, by the first probe. */
+    private void judgeExtra(Probe over, long now) {
+        if (sessions.contains(over.target)) {
+            health.cameBack(now - over.doubtedSince);
+        } else if (over.answered) {
+            world.release().accept(over.target);
+        } else if (world.isWatched().test(over.target)) {
+            boolean isClear = world.isSparse().getAsBoolean() ? isEnough(over, now) : over.nacks > 0 || over.asked == 0;
+            if (isClear) {
+                world.accuse().accept(over.target);
+            } else {
+                doubt(over.target, over.doubtedSince);
+            }
         }
     }
 
@@ -248,7 +294,10 @@ final class Prober {
         if (world.isSparse().getAsBoolean() && sessions.contains(failing.target)) {
             ping(failing.target, failing.token, now);
         }
-        List<ReplicaId> relays = sessions.choose(ProbeTiming.RELAYS, peer -> !peer.equals(failing.target), random);
+        // The oldest link is usually that to the seed, which also has links to the members that cannot be dialed.
+        List<ReplicaId> relays = world.isSparse().getAsBoolean() && !sessions.contains(failing.target)
+                ? sessions.oldestAndOthers(ProbeTiming.RELAYS, random)
+                : sessions.choose(ProbeTiming.RELAYS, peer -> !peer.equals(failing.target), random);
         failing.asked = relays.size();
         for (ReplicaId relay : relays) {
             // The round trip to the relay, and as much again for the relay's own ping.

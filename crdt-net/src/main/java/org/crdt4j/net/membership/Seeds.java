@@ -343,6 +343,11 @@ public final class Seeds<A> {
         }
     }
 
+    /** Returns whether a peer was found through the configured list. */
+    public boolean isConfigured(ReplicaId peer) {
+        return seeds.values().stream().anyMatch(seed -> !seed.gossiped && peer.equals(seed.peer));
+    }
+
     /** Returns whether an address is not being dialed because its peer has a link. */
     public boolean isLinked(A address) {
         Seed<A> seed = seeds.get(address);

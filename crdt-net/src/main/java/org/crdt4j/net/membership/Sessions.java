@@ -2,6 +2,7 @@
 package org.crdt4j.net.membership;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ final class Sessions {
     /** A linked peer. */
     static final class Session {
         final String name;
+        private final long openedAt;
         private long lastHeard;
 
         /** Whether this node answered its handshake, and the next message of the peer shows the round-trip time. */
@@ -40,6 +42,7 @@ final class Sessions {
             this.name = name;
             this.greeted = greeted;
             lastHeard = now;
+            openedAt = now;
             tableFrom = now;
         }
 
@@ -145,6 +148,16 @@ final class Sessions {
             next.add(latest);
         }
         return next;
+    }
+
+    /** Returns the peer with the oldest link, followed by random others; up to {@code most} in all. */
+    List<ReplicaId> oldestAndOthers(int most, RandomGenerator random) {
+        List<ReplicaId> chosen = new ArrayList<>();
+        sessions.entrySet().stream()
+                .min(Comparator.comparingLong(entry -> entry.getValue().openedAt))
+                .ifPresent(oldest -> chosen.add(oldest.getKey()));
+        chosen.addAll(choose(most - 1, peer -> !chosen.contains(peer), random));
+        return chosen;
     }
 
     /** Returns up to {@code most} random peers. */

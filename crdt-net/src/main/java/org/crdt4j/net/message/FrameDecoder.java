@@ -120,6 +120,12 @@ public final class FrameDecoder {
         return end > start;
     }
 
+    /** Returns whether the bytes so far end within a frame that may belong to an answer. */
+    public boolean isWithinAnswer() {
+        int type = end - start < Frame.HEADER ? 0 : buffer[start + 3];
+        return type == Frame.FRAGMENT || type == Frame.PART || type == Frame.END;
+    }
+
     /**
      * Returns the bytes that belong to no decoded message yet.
      *

@@ -127,6 +127,9 @@ final class ConnectionThreads {
                 passOnFrames();
             }
             driver.checkReceipts();
+            if (decoder.isWithinFrame()) {
+                driver.step((engine, now) -> engine.receiving(link, decoder.isWithinAnswer(), now));
+            }
         } catch (RefusedException e) {
             assembler.release();
             driver.log().refused(link, e.reason(), e.getMessage());

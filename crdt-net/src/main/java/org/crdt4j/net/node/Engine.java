@@ -12,7 +12,9 @@ import org.crdt4j.net.dissemination.Outbox;
 import org.crdt4j.net.membership.AcceptRate;
 import org.crdt4j.net.membership.Liveness;
 import org.crdt4j.net.membership.Roster;
+import org.crdt4j.net.membership.Transfer;
 import org.crdt4j.net.message.Frame;
+import org.crdt4j.net.message.Hint;
 import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
@@ -146,6 +148,7 @@ final class Engine {
                 seed,
                 dialed ? ++attempts : 0,
                 new Liveness(config.patience(), dialed, now),
+                new Transfer(config.timers().probe().toNanos()),
                 new Outbox(config.outboxCapacity()));
         links.add(link);
         outputs.deadlineMoved();
@@ -182,6 +185,26 @@ final class Engine {
             return conversation(link, message, now);
         }
         return null;
+    }
+
+    /** Notes that bytes have arrived which end within a frame, and whether that may belong to an answer. */
+    void receiving(Link link, boolean isAnswer, long now) {
+        if (link.phase != Link.Phase.OPEN || link.peer == null) {
+            return;
+        }
+        link.liveness.heard(now);
+        if (link.transfer.receivedBytes(now)) {
+            hint(link, Hint.READING);
+        }
+        if (isAnswer) {
+            peers.answering(link.peer.replica(), now);
+        }
+    }
+
+    private void hint(Link link, Hint hint) {
+        if (link.say(hint.message())) {
+            outputs.wake(link);
+        }
     }
 
     private void greeting(Link link, LinkMessage message, long now) throws RefusedException {
@@ -276,6 +299,9 @@ final class Engine {
     }
 
     private @Nullable Data conversation(Link link, LinkMessage message, long now) throws RefusedException {
+        if (link.transfer.received(message, now)) {
+            hint(link, Hint.READING);
+        }
         boolean taken = link.peer != null && peers.received(link, link.peer, message, now);
         if (message instanceof Data data) {
             if (data.kind() != Data.Kind.FRAGMENT) {
@@ -292,6 +318,9 @@ final class Engine {
         } else if (message instanceof LinkMessage.Receipt receipt) {
             receipts().received(link, receipt);
             departure().review(now);
+        } else if (Hint.SPARE.isIn(message) && peers.canSpare(link, now)) {
+            link.spare = true;
+            refuse(link, RejectReason.SPARE, now);
         } else if (!taken) {
             throw new RefusedException(RejectReason.UNEXPECTED, message + " after the handshake");
         }
@@ -471,7 +500,7 @@ final class Engine {
         }
         if (!closing) {
             peers.tick(now);
-            shed(now);
+            peers.toOffer(now).forEach(spare -> hint(spare, Hint.SPARE));
         }
         tickDueAt = deadline();
     }
@@ -495,13 +524,6 @@ final class Engine {
                 case LATE_HANDSHAKE -> refuse(link, RejectReason.LATE_HANDSHAKE, now);
                 case SILENT -> refuse(link, RejectReason.SILENT, now);
             }
-        }
-    }
-
-    private void shed(long now) {
-        for (Link spare : peers.toShed(now)) {
-            spare.spare = true;
-            refuse(spare, RejectReason.SPARE, now);
         }
     }
 

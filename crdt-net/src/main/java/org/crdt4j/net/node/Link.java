@@ -9,6 +9,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.dissemination.Outbox;
 import org.crdt4j.net.membership.Liveness;
+import org.crdt4j.net.membership.Transfer;
 import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
@@ -46,6 +47,7 @@ final class Link {
     final @Nullable PeerAddress seed;
     final long attempt;
     final Liveness liveness;
+    final Transfer transfer;
     final Outbox outbox;
     final Deque<LinkMessage> control = new ArrayDeque<>();
     final LinkReceipts receipts = new LinkReceipts();
@@ -97,6 +99,9 @@ final class Link {
     /** Whether one end closed the link because it had enough others. */
     boolean spare;
 
+    /** Until when this node waits for the peer to close the link, after it has offered that. */
+    long offeredUntil = Long.MIN_VALUE;
+
     /** Since when an answer waits for an acknowledgement of the peer; {@link Long#MAX_VALUE} if none does. */
     long blockedSince = Long.MAX_VALUE;
 
@@ -120,12 +125,14 @@ final class Link {
             @Nullable PeerAddress seed,
             long attempt,
             Liveness liveness,
+            Transfer transfer,
             Outbox outbox) {
         this.dialed = dialed;
         this.remote = remote;
         this.seed = seed;
         this.attempt = attempt;
         this.liveness = liveness;
+        this.transfer = transfer;
         this.outbox = outbox;
     }
 
@@ -152,7 +159,7 @@ final class Link {
     /** Returns when the peer will have accepted no bytes, or acknowledged nothing, for too long. */
     long stalledAt(long patience) {
         long since = Math.min(Math.max(writingSince, stoodStillUntil), blockedSince);
-        return since == Long.MAX_VALUE ? since : since + patience;
+        return since == Long.MAX_VALUE ? since : Math.max(since, transfer.movedAt()) + patience;
     }
 
     /** Queues a message that may get lost. Returns false if it is dropped, because the peer reads too slowly. */

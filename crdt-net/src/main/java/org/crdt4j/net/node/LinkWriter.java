@@ -231,6 +231,7 @@ final class LinkWriter {
 
     private void send(byte[] bytes, int length) throws IOException {
         link.writingSince = driver.now();
+        link.transfer.writes(length, link.writingSince);
         driver.counters().bytesOut.add(length); // before the peer can have received them
         connection.write(bytes, 0, length);
         link.writingSince = Long.MAX_VALUE;

@@ -55,6 +55,9 @@ final class Members {
     private boolean lacksLinks;
     private long moreLinksAt;
 
+    /** Until when this node assumes that it cannot dial every member. */
+    private long restrictedUntil = Long.MIN_VALUE;
+
     /** Until when not to dial members that keep only a few links and have enough of them. */
     private final Map<ReplicaId, Long> contentUntil = new BoundedMap<>(REMEMBERED);
 
@@ -125,7 +128,8 @@ final class Members {
             membership.released(peer.replica());
             long until = now + 2 * exchange + random.nextLong(2 * exchange);
             contentUntil.put(peer.replica(), until);
-            if (!view.isPartial() && roster.size() > 0) {
+            // If this node has made the offer itself and has returned to the mesh since, it needs the link again.
+            if (!view.isPartial() && roster.size() > 0 && now >= link.offeredUntil) {
                 seeds.rest(peer.replica(), until);
             }
         } else {
@@ -165,6 +169,7 @@ final class Members {
     }
 
     void unreachable(ReplicaId member, long now) {
+        restrictedUntil = now + 4 * exchange;
         membership.unreachable(member, now);
         if (view.isPartial()) {
             seeds.forget(member);
@@ -228,6 +233,11 @@ final class Members {
     }
 
     void tick(long now) {
+        for (Link link : roster.links()) {
+            if (link.transfer.explainsSilence(link.liveness.lastHeard(), now)) {
+                membership.heard(Objects.requireNonNull(link.peer).replica(), now);
+            }
+        }
         membership.tick(now);
         settle(now);
         lookAround = view.isDue(now);
@@ -250,7 +260,7 @@ final class Members {
     private void settle(long now) {
         for (MembershipEvent finding : membership.take()) {
             if (finding instanceof MembershipEvent.Send send) {
-                send(send.to(), send.message());
+                send(send.to(), send.message(), now);
             } else if (finding instanceof MembershipEvent.Changed changed) {
                 changed(changed.after(), now);
             } else if (finding instanceof MembershipEvent.Forgotten forgotten) {
@@ -278,9 +288,12 @@ final class Members {
         knownDeadline = deadline;
     }
 
-    private void send(ReplicaId to, LinkMessage message) {
+    private void send(ReplicaId to, LinkMessage message, long now) {
         Link link = roster.link(to);
         if (link != null && link.say(message)) {
+            if (message instanceof LinkMessage.Ping ping) {
+                link.transfer.pinged(ping.token(), now);
+            }
             outputs.wake(link);
         }
     }
@@ -422,21 +435,33 @@ final class Members {
         return membership.above();
     }
 
-    /** Returns the links to close now, because there are enough others. */
-    List<Link> toShed(Predicate<ReplicaId> isOfTree, long now) {
+    /** Returns the links to offer for closing now. The peer decides, since only it knows whether it has others. */
+    List<Link> toOffer(Predicate<ReplicaId> isInUse, long now) {
         if (!lookAround) {
             return List.of();
         }
         lookAround = false;
-        List<ReplicaId> linked = new ArrayList<>();
-        roster.links()
-                .forEach(link -> linked.add(Objects.requireNonNull(link.peer).replica()));
-        List<Link> shed = new ArrayList<>();
-        // A newly linked peer may be about to join the tree here.
-        Predicate<ReplicaId> isNeeded = peer -> isOfTree.test(peer)
-                || Objects.requireNonNull(roster.link(peer)).liveness.age(now) < NEW_NANOS;
-        view.toShed(linked, isNeeded).forEach(peer -> shed.add(Objects.requireNonNull(roster.link(peer))));
-        return shed;
+        List<Link> offered =
+                view.toShed(roster.links(), link -> now < link.offeredUntil || isNeeded(link, isInUse, now));
+        // A peer that has kept a link for long probably still needs it, so the pause grows with the age of the link.
+        offered.forEach(link -> link.offeredUntil = now + Math.min(link.liveness.age(now), exchange));
+        return offered;
+    }
+
+    /** Returns whether this node can do without a link, even if its peers close all those that it has offered. */
+    boolean canSpare(Link link, Predicate<ReplicaId> isInUse, long now) {
+        long others = roster.links().stream()
+                .filter(other -> other != link && now >= other.offeredUntil)
+                .count();
+        return PartialView.areEnough(others) && !isNeeded(link, isInUse, now);
+    }
+
+    /* A newly linked peer may be about to join the tree here. For nodes behind one firewall, the seed may be the only way out. */
+    private boolean isNeeded(Link link, Predicate<ReplicaId> isInUse, long now) {
+        ReplicaId peer = Objects.requireNonNull(link.peer).replica();
+        return isInUse.test(peer)
+                || link.liveness.age(now) < NEW_NANOS
+                || (now < restrictedUntil && seeds.isConfigured(peer));
     }
 
     /**

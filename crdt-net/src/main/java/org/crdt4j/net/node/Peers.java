@@ -317,7 +317,7 @@ final class Peers {
         boolean asksForMore =
                 answer && reaction.replies().hasNext() && reaction.refusals().isEmpty(); // notices ask for nothing
         if (data.kind() == Data.Kind.PART) {
-            antiEntropy.answering(peer.replica(), now);
+            answering(peer.replica(), now);
         } else if (data.kind() == Data.Kind.DIGEST || asksForMore) {
             antiEntropy.compared(peer.replica(), now);
         } else if (answer && antiEntropy.answered(peer.replica(), now)) {
@@ -338,6 +338,14 @@ final class Peers {
         }
     }
 
+    /** Notes that some of an answer has arrived, and that more will follow. */
+    void answering(ReplicaId peer, long now) {
+        antiEntropy.answering(peer, now);
+        if (!readiness.hasData() || !antiEntropy.hasHadAnswer()) {
+            antiEntropy.waitFor(peer, now);
+        }
+    }
+
     /** Sends a fresh delta of the replica. */
     void push(byte[] body, long now) {
         dissemination.spread(body, null, now);
@@ -351,10 +359,18 @@ final class Peers {
         }
     }
 
-    /** Returns the links to close now, because there are enough others. */
-    List<Link> toShed(long now) {
-        return members.toShed(
-                peer -> dissemination.isOfTree(peer) || receipts.needs(Objects.requireNonNull(roster.link(peer))), now);
+    /** Returns the links that their peers may close now, because this node has enough others. */
+    List<Link> toOffer(long now) {
+        return members.toOffer(this::isInUse, now);
+    }
+
+    /** Returns whether to close a link that its peer does not need. */
+    boolean canSpare(Link link, long now) {
+        return members.canSpare(link, this::isInUse, now);
+    }
+
+    private boolean isInUse(ReplicaId peer) {
+        return dissemination.isOfTree(peer) || receipts.needs(Objects.requireNonNull(roster.link(peer)));
     }
 
     private boolean isAnswered(ReplicaId peer) {

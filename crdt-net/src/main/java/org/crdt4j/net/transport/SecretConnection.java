@@ -22,6 +22,9 @@ final class SecretConnection implements Transport.Connection {
     /** More than any step of the handshake needs, and small enough to be harmless. */
     private static final int STEP_LIMIT = 1 << 10;
 
+    /** The peer can read nothing of a record until it is complete, so records are as short as those of TLS. */
+    private static final int RECORD = 16 << 10;
+
     private final Transport.Connection carrier;
     private final KeyRing secrets;
     private final SecureRandom random;
@@ -152,8 +155,8 @@ final class SecretConnection implements Transport.Connection {
         if (seal == null) {
             throw new IOException("the handshake with the shared secret is not complete");
         }
-        for (int done = 0; done < length; done += Sealer.LIMIT) {
-            byte[] record = seal.seal(bytes, offset + done, Math.min(Sealer.LIMIT, length - done));
+        for (int done = 0; done < length; done += RECORD) {
+            byte[] record = seal.seal(bytes, offset + done, Math.min(RECORD, length - done));
             carrier.write(record, 0, record.length);
         }
     }

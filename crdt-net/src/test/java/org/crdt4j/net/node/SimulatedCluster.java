@@ -269,7 +269,8 @@ final class SimulatedCluster<P extends Participant> {
             return;
         }
         SimulatedNode<P> to = nodes.get(address);
-        if (to == null || !to.up || !passes(from, to) || !passes(to, from)) {
+        boolean isHidden = to != null && to.privateNetwork != 0 && to.privateNetwork != from.privateNetwork;
+        if (to == null || isHidden || !to.up || !passes(from, to) || !passes(to, from)) {
             if (dialing.isZero()) {
                 from.step(engine -> engine.dialFailed(address, now));
             } else {
@@ -317,6 +318,12 @@ final class SimulatedCluster<P extends Participant> {
             return;
         }
         trace(to.node.address.port());
+        from.link.transfer.writes(frame.length, now);
+        int rate = Math.max(from.node.bytesPerSecond, to.node.bytesPerSecond);
+        if (rate > 0) {
+            sendAtRate(from, to, frame, rate);
+            return;
+        }
         boolean mayRepeat = kind == Data.Kind.PUSH || kind == Data.Kind.DIGEST;
         boolean mayOvertake = mayRepeat || kind == Data.Kind.PART || kind == Data.Kind.END;
         long arrival = now + delay(from.node, to.node);
@@ -341,6 +348,21 @@ final class SimulatedCluster<P extends Participant> {
         });
         if (mayRepeat && chance(faults.duplication())) {
             schedule(now + 5 * delay(from.node, to.node), () -> arrive(from, to, sent));
+        }
+    }
+
+    /* The frame arrives in pieces as long as the records of TLS. */
+    private void sendAtRate(SimulatedEnd<P> from, SimulatedEnd<P> to, byte[] frame, int bytesPerSecond) {
+        int record = 16 << 10;
+        to.lastArrival = Math.max(to.lastArrival, now + delay(from.node, to.node));
+        for (int start = 0; start < frame.length; start += record) {
+            byte[] piece = Arrays.copyOfRange(frame, start, Math.min(frame.length, start + record));
+            to.lastArrival += piece.length * 1_000_000_000L / bytesPerSecond;
+            schedule(to.lastArrival, () -> {
+                from.underWay -= piece.length;
+                arrive(from, to, piece);
+                from.node.pump(from);
+            });
         }
     }
 

@@ -37,6 +37,12 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     /** The side of the partition on which it is. */
     int side;
 
+    /** The rate of each of its connections, in each direction; 0 for no limit. */
+    int bytesPerSecond;
+
+    /** The private network that it is in, from outside of which it cannot be dialed; 0 for none. */
+    int privateNetwork;
+
     boolean slow;
     boolean up = true;
     int losses;
@@ -271,6 +277,9 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             }
             for (Receipts.Check check : engine.receipts().checks()) {
                 step(engine -> engine.checked(check.link(), check.newestAt(replica), cluster.now));
+            }
+            if (end.decoder.isWithinFrame()) {
+                step(engine -> engine.receiving(end.link, end.decoder.isWithinAnswer(), cluster.now));
             }
         } catch (RefusedException e) {
             end.assembler.release();
