@@ -88,7 +88,13 @@ public final class Succession {
      */
     @InternalApi
     public boolean leave(ReplicaId heir) {
-        return handover.leave(Objects.requireNonNull(heir, "heir"));
+        return handover.leave(Objects.requireNonNull(heir, "heir"), true);
+    }
+
+    /** Like {@link #leave}, for a replica that may return: it gives only its unused identities, so that their rights stay within reach. */
+    @InternalApi
+    public boolean disconnect(ReplicaId heir) {
+        return handover.leave(Objects.requireNonNull(heir, "heir"), false);
     }
 
     /**

@@ -152,7 +152,7 @@ class RightsAfterLeavingTest {
 
         private void step(Pod pod) throws InterruptedException {
             Pod other = any(running);
-            switch (random.nextInt(10)) {
+            switch (random.nextInt(11)) {
                 case 0, 1 -> start();
                 case 2 -> {
                     pod.replica.boundedCounter("seats").increment(2);
@@ -168,6 +168,7 @@ class RightsAfterLeavingTest {
                 case 6 ->
                     pod.replica.succession().passOn(any(all.subList(Math.max(0, all.size() - 4), all.size())).name);
                 case 7 -> any(all).replica.deltasSince(pod.replica.version()).forEach(pod.replica::receive);
+                case 8 -> pod.replica.succession().disconnect(other.name);
                 default ->
                     List.copyOf(pushes).stream()
                             .filter(push -> random.nextInt(5) > 0)

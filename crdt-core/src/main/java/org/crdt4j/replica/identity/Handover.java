@@ -146,18 +146,24 @@ public final class Handover implements Upkeep {
         });
     }
 
-    /** Gives an heir all identities of this replica, including those that are still on their way to it. */
-    public boolean leave(ReplicaId heir) {
+    /** Gives an heir the unused identities, and if this replica ends, also its own and those that are still on their way to it. */
+    public boolean leave(ReplicaId heir, boolean ends) {
         return replicaLock.changing(() -> {
             List<Turn> turns = handedOver.elements();
             if (isMine(heir, turns)) {
                 return false;
             }
             newcomers = Collections.emptySet();
-            if (takesPart) {
+            if (takesPart && ends) {
                 end(heir, turns, name);
-            } else if (turns.stream().anyMatch(turn -> isMine(turn.owner, turns))) {
-                update(set -> giveUnused(set, heir, turns));
+            } else if (turns.stream().anyMatch(turn -> isKept(turn, turns))) {
+                update(set -> {
+                    giveUnused(set, heir, turns);
+                    // Its own identity may belong to it only through one that it gives away.
+                    turns.stream()
+                            .filter(turn -> turn.identity.equals(state.id()))
+                            .forEach(turn -> replace(set, turn, putDown(turn)));
+                });
             }
             return true;
         });
@@ -182,10 +188,14 @@ public final class Handover implements Upkeep {
 
     private void giveUnused(AddWinsSet<String> set, ReplicaId heir, List<Turn> turns) {
         for (Turn turn : turns) {
-            if (!turn.identity.equals(state.id()) && isMine(turn.owner, turns)) {
+            if (isKept(turn, turns)) {
                 replace(set, turn, new Turn(turn.identity, turn.lives, heir, turn.waits() ? turn.last : self()));
             }
         }
+    }
+
+    private boolean isKept(Turn turn, List<Turn> turns) {
+        return !turn.identity.equals(state.id()) && isMine(turn.owner, turns);
     }
 
     /**

@@ -272,10 +272,13 @@ public final class GossipNode implements AutoCloseable {
         close(true);
     }
 
-    /** The step of {@link #leave} that hands the identity over. The node can still get new peers after it. */
-    void handOver() {
+    /** The step of stopping that hands identities over. The node can still get new peers after it. */
+    void handOver(boolean forGood) {
         if (participant instanceof Participant.Real real && real.canHandOver()) {
-            Successions.handOver(real.replica(), driver);
+            driver.stepFor((engine, now) -> engine.departure().heir()).ifPresent(heir -> {
+                driver.keepAnnouncement();
+                Successions.handOver(real.replica(), heir, forGood);
+            });
         }
     }
 
@@ -288,8 +291,8 @@ public final class GossipNode implements AutoCloseable {
      * interrupted. Without such a link it looks for one for 5 s, unless it knows that all other members are stopping or gone. If changes
      * remain, the log and {@link #unconfirmedAtClose()} say how many. A second call only waits until that is known.
      *
-     * <p>Unless the node returns within seconds, the other members consider it dead, and dial it occasionally while they remember it; see
-     * {@link #leave()}.
+     * <p>Unless the node returns within seconds, the other members consider it dead, and dial it occasionally while they remember it. The
+     * replica keeps its identity and its rights in bounded counters, so a process without a storage should end with {@link #leave()}.
      */
     @Override
     public void close() {
@@ -323,9 +326,7 @@ public final class GossipNode implements AutoCloseable {
         }
         try {
             driver.handOverChanges();
-            if (forGood) {
-                handOver();
-            }
+            handOver(forGood);
             driver.handOverChanges(); // the identity, and what was written during the first wait
         } finally {
             remaining.complete(driver.reportRemaining());

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
-import java.util.Optional;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.replica.Replica;
@@ -40,13 +39,12 @@ final class Successions implements NodeListener {
         }
     }
 
-    /** Hands the identity of a replica that leaves over to one of its peers, if there is any. */
-    static void handOver(Replica replica, Driver driver) {
-        Optional<ReplicaId> heir =
-                driver.stepFor((engine, now) -> engine.departure().heir());
-        if (heir.isPresent()) {
-            driver.keepAnnouncement();
-            replica.succession().handOver(heir.get());
+    /** Hands the unused identities of a replica that stops to a peer, and its own one too if it leaves permanently. */
+    static void handOver(Replica replica, ReplicaId heir, boolean forGood) {
+        if (forGood) {
+            replica.succession().leave(heir);
+        } else {
+            replica.succession().disconnect(heir);
         }
     }
 }

@@ -139,7 +139,7 @@ final class NodeCompactionTest {
         writer.replica().counter("visits").increment();
         assertTrue(eu.replica().await(writer.replica().version(), LIMIT));
         assertTrue(writer.awaitPeers(1, LIMIT));
-        writer.handOver();
+        writer.handOver(true);
         GossipNode us = start("us");
         assertTrue(writer.awaitPeers(2, LIMIT) && us.awaitPeers(2, LIMIT));
         writer.leave();

@@ -3,6 +3,7 @@ package org.crdt4j.net.node;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -33,6 +34,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     final PeerAddress address;
     final Engine engine;
     final Map<Link, SimulatedEnd<P>> ends = new LinkedHashMap<>();
+    final List<NodeListener> listeners = new ArrayList<>();
 
     /** The side of the partition on which it is. */
     int side;
@@ -97,8 +99,8 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     /** Stops in order, with the steps of {@link GossipNode#leave} or {@link GossipNode#close}. */
     void stop(boolean forGood) {
         stopping.add(() -> {
-            if (forGood && replica instanceof Participant.Real real) {
-                engine.departure().heir().ifPresent(real.replica().succession()::handOver);
+            if (replica instanceof Participant.Real real) {
+                engine.departure().heir().ifPresent(heir -> Successions.handOver(real.replica(), heir, forGood));
             }
             handOverChanges();
         });
@@ -172,6 +174,8 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             end.outcome().accept(end.reached());
         } else if (action instanceof Action.Tell tell) {
             tell.event().accept(this);
+            listeners.forEach(
+                    listener -> cluster.schedule(cluster.now, () -> tell.event().accept(listener)));
         }
     }
 

@@ -18,12 +18,13 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 
 /**
- * A random deployment in which nodes write and stop in order, and never return. Most have no storage. It checks three laws:
+ * A random deployment in which nodes write and stop in order, and never return. Most have no storage. It checks four laws:
  *
  * <ul>
  *   <li>If one reachable node stays, every change that any node had when it stopped is there afterwards.
  *   <li>When a write is confirmed by some peers, so many other nodes have it.
  *   <li>When a node has caught up with some peers, it has all that so many other nodes had at the call.
+ *   <li>The rights of a bounded counter stay usable, and none is used twice; see {@link Seats}.
  * </ul>
  */
 final class StopSchedule {
@@ -50,12 +51,21 @@ final class StopSchedule {
     private final List<SimulatedNode<Participant.Real>> running = new ArrayList<>();
     private final Set<String> written = new TreeSet<>();
     private final Set<String> removed = new TreeSet<>();
+    private final Seats seats = new Seats();
+
+    /** The replicas that have stopped, and have kept their identities. */
+    private final List<Replica> returning = new ArrayList<>();
+
+    /** Whether all nodes are without a storage and stop with leave(), so that the nodes that stay must get all rights. */
+    private final boolean allLeave;
+
     private long counted;
 
     private StopSchedule(long seed, Deployment deployment, boolean handsOver) {
         random = new SplittableRandom(seed);
         this.deployment = deployment;
         this.handsOver = handsOver;
+        allLeave = random.nextBoolean();
         cluster = new SimulatedCluster<>(random.nextLong(), this::open);
         if (random.nextBoolean()) {
             cluster.limits = cluster.limits.withQueues(1 + random.nextInt(4), 1 << 10);
@@ -84,7 +94,7 @@ final class StopSchedule {
                 .time(() -> Instant.ofEpochMilli(1_700_000_000_000L + cluster.now / 1_000_000))
                 .ticker(() -> cluster.now)
                 .random(random.split());
-        if (random.nextInt(6) == 0 || (deployment == Deployment.WHOLE_CLUSTER && port == 1)) {
+        if ((!allLeave && random.nextInt(6) == 0) || (deployment == Deployment.WHOLE_CLUSTER && port == 1)) {
             builder.storage(new SimulatedDisk(random.split()));
             if (random.nextBoolean()) { // after a restart, a replica first has to rule out a restored backup
                 builder.open().close();
@@ -121,11 +131,16 @@ final class StopSchedule {
                 .filter(node -> node.replica.isEphemeral())
                 .forEach(node ->
                         assertTrue(running.isEmpty() || node.remaining == 0, node.address + " has reported a loss"));
+        if (!running.isEmpty()) {
+            cluster.run(Duration.ofSeconds(30));
+            seats.check(running.stream().map(node -> node.replica.replica()).toList(), returning);
+        }
     }
 
     private void start() {
         if (deployment == Deployment.CHAIN) {
             running.addAll(cluster.chain(3 + random.nextInt(4)));
+            running.forEach(StopSchedule::passingOn);
         } else {
             boolean isLarge = deployment == Deployment.ABOVE_THE_MESH;
             int size = isLarge ? 16 + random.nextInt(25) : 3 + random.nextInt(4);
@@ -133,11 +148,16 @@ final class StopSchedule {
                 cluster.limits = cluster.limits.withMembers(1000, 12);
             }
             for (int port = 1; port <= size; port++) {
-                running.add(cluster.add(port, 1));
+                running.add(passingOn(cluster.add(port, 1)));
                 cluster.run(Duration.ofMillis(50));
             }
         }
         cluster.run(Duration.ofSeconds(10));
+    }
+
+    private static SimulatedNode<Participant.Real> passingOn(SimulatedNode<Participant.Real> node) {
+        node.listeners.add(new Successions(node.replica.replica()));
+        return node;
     }
 
     private SimulatedNode<Participant.Real> any() {
@@ -148,6 +168,7 @@ final class StopSchedule {
 
     private void write(SimulatedNode<Participant.Real> node) {
         Replica replica = node.replica.replica();
+        seats.change(replica, random);
         switch (random.nextInt(6)) {
             case 0 -> put(replica, 20_000);
             case 1 -> IntStream.range(0, 30).forEach(each -> put(replica, 50));
@@ -226,7 +247,7 @@ final class StopSchedule {
 
     private void replace(SimulatedNode<Participant.Real> old) {
         int[] seeds = running.stream().mapToInt(node -> node.address.port()).toArray();
-        running.add(cluster.add(cluster.nodes().size() + 1, seeds));
+        running.add(passingOn(cluster.add(cluster.nodes().size() + 1, seeds)));
         cluster.run(Duration.ofMillis(random.nextInt(1000)));
         write(any());
         stop(old);
@@ -243,11 +264,17 @@ final class StopSchedule {
 
     private void stop(SimulatedNode<Participant.Real> node) {
         running.remove(node);
-        write(node);
+        if (random.nextInt(4) > 0) { // a node that has never written may be given an identity while it stops
+            write(node);
+        }
+        boolean forGood = allLeave || random.nextBoolean();
+        if (!forGood || !node.replica.isEphemeral()) {
+            returning.add(node.replica.replica());
+        }
         if (handsOver) {
-            node.stop(random.nextBoolean());
+            node.stop(forGood);
         } else {
-            node.sayFarewell(random.nextBoolean());
+            node.sayFarewell(forGood);
         }
     }
 
