@@ -143,9 +143,10 @@
 
     <!--
       requires-automatic: Kryo is an automatic module. processing: annotations that no processor claims are normal.
+      classfile: the types have an annotation of a Kryo that only the core is compiled with.
       The profile below leaves out a lint that JDK 17 does not know.
     -->
-    <lint>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing</lint>
+    <lint>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-classfile</lint>
   </properties>
 
   <dependencyManagement>
@@ -927,7 +928,7 @@
         <jdk>[21,)</jdk>
       </activation>
       <properties>
-        <lint>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-this-escape</lint>
+        <lint>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-classfile,-this-escape</lint>
         <maven.javadoc.failOnWarnings>false</maven.javadoc.failOnWarnings>
       </properties>
     </profile>

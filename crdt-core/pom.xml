@@ -13,7 +13,7 @@
   <description>The data types, the codec and the replica. No threads, no sockets.</description>
 
   <properties>
-    <doclint.packages>-org.crdt4j.internal,-org.crdt4j.codec.kryo,-org.crdt4j.replica.*</doclint.packages>
+    <doclint.packages>-org.crdt4j.internal,-org.crdt4j.forms,-org.crdt4j.codec.kryo,-org.crdt4j.replica.*</doclint.packages>
   </properties>
 
   <dependencies>
@@ -27,7 +27,14 @@
       <artifactId>hash4j</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Only to compile: with them, Jackson writes versions and tokens as their text. -->
+    <!-- Only to compile: the types name their serializer for the application's own Kryo. -->
+    <dependency>
+      <groupId>com.esotericsoftware</groupId>
+      <artifactId>kryo</artifactId>
+      <version>${kryo.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Only to compile: with them, Jackson writes versions and tokens as their text, and objects as their values. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
@@ -56,6 +63,18 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The Kryo of Spark. Kryo 5 comes first on the class path, and SerializersTest starts JVMs without it. -->
+    <dependency>
+      <groupId>com.esotericsoftware</groupId>
+      <artifactId>kryo-shaded</artifactId>
+      <version>4.0.2</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -4,6 +4,7 @@
 module org.crdt4j.core {
     requires static transitive org.jspecify;
     requires com.esotericsoftware.kryo.kryo5;
+    requires static com.esotericsoftware.kryo;
     requires static java.logging;
     requires static com.dynatrace.hash4j;
     requires static com.fasterxml.jackson.annotation;
@@ -22,6 +23,7 @@ module org.crdt4j.core {
     exports org.crdt4j.register;
     exports org.crdt4j.replica;
     exports org.crdt4j.sequence;
+    exports org.crdt4j.serial;
     exports org.crdt4j.set;
     exports org.crdt4j.sketch;
     exports org.crdt4j.tree;
@@ -37,4 +39,9 @@ module org.crdt4j.core {
             org.crdt4j.spaces;
     exports org.crdt4j.replica.queue to
             org.crdt4j.spaces;
+
+    uses org.crdt4j.serial.SerialForms;
+
+    provides org.crdt4j.serial.SerialForms with
+            org.crdt4j.forms.CodecForms;
 }

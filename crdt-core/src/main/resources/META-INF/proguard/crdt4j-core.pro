@@ -28,5 +28,6 @@
 
 # These libraries are optional.
 -dontwarn com.dynatrace.hash4j.**
+-dontwarn com.esotericsoftware.kryo.**
 -dontwarn com.fasterxml.jackson.annotation.**
 -dontwarn org.jspecify.annotations.**

@@ -34,6 +34,7 @@ final class HouseRulesTest {
             Map.entry("error", -1),
             Map.entry("platform", -1),
             Map.entry("internal", 0),
+            Map.entry("serial", 0),
             Map.entry("causality", 1),
             Map.entry("crdt", 2),
             Map.entry("counter", 3),
@@ -48,7 +49,8 @@ final class HouseRulesTest {
             Map.entry("tree", 3),
             Map.entry("codec", 4),
             Map.entry("document", 4),
-            Map.entry("replica", 6));
+            Map.entry("replica", 6),
+            Map.entry("forms", 7));
 
     private static final String REPLICA = ROOT + ".replica";
 
@@ -185,10 +187,12 @@ final class HouseRulesTest {
     @ArchTest
     static final ArchRule onlyCodecKryoKnowsKryo = noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + ".codec.kryo..")
+            .resideOutsideOfPackages(ROOT + ".codec.kryo..", ROOT + ".serial")
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("com.esotericsoftware..");
+            .dependOnClassesThat(resideInAPackage("com.esotericsoftware..")
+                    .and(DescribedPredicate.describe(
+                            "are not the annotation that names a serializer",
+                            type -> !type.getName().matches(".*[.$](DefaultSerializer|ReflectionSerializerFactory)"))));
 
     /** An application without sketches needs no hash4j. */
     @ArchTest

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A public package is exported, an inner one never. */
 final class ModuleExportsTest {
     private static final Set<String> INNER =
-            Set.of("org.crdt4j.internal", "org.crdt4j.codec.kryo", "org.crdt4j.platform");
+            Set.of("org.crdt4j.internal", "org.crdt4j.forms", "org.crdt4j.codec.kryo", "org.crdt4j.platform");
 
     @Test
     void exports_areThePackagesWithPublicTypesButTheInnerOnes() throws IOException {

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.crdt4j.internal.BinarySearch;
 import org.crdt4j.internal.Intervals;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A summary of history with gaps: for each replica, a set of event numbers as intervals. Immutable.
@@ -13,7 +18,10 @@ import org.crdt4j.internal.Intervals;
  * <p>The context of a delta holds exactly the dots that the delta changes. If it held any others, a receiver would treat them as seen and
  * removed. See Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
-public final class CausalContext implements DotCover {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class CausalContext implements DotCover, Serializable {
 
     /* Parallel arrays, origins ascending. Each interval set is non-empty and never modified after construction. */
 
@@ -456,5 +464,9 @@ public final class CausalContext implements DotCover {
                     ? EMPTY
                     : new CausalContext(Arrays.copyOf(newOrigins, origins), Arrays.copyOf(newNumbers, origins));
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

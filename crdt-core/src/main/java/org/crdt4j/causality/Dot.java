@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Objects;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * The unique name of an event: the {@code counter}-th event of a replica.
@@ -9,7 +14,9 @@ import java.util.Objects;
  * @param replica the replica that created the event
  * @param counter the number of the event, from 1
  */
-public record Dot(ReplicaId replica, long counter) implements Comparable<Dot> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+public record Dot(ReplicaId replica, long counter) implements Comparable<Dot>, Serializable {
 
     /** Refuses null and counters below 1. */
     public Dot {
@@ -28,5 +35,9 @@ public record Dot(ReplicaId replica, long counter) implements Comparable<Dot> {
     @Override
     public String toString() {
         return replica + ":" + counter;
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

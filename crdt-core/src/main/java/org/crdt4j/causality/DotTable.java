@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -8,6 +9,8 @@ import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import org.crdt4j.internal.KeyRows;
 import org.crdt4j.internal.Thresholds;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * snapshot does not cost the size of the table, and two versions are compared by their patches. When a patch is full, the table is flattened:
  * it gets arrays of its own again. That takes O(n) once in at least n/128 writes. A table that is never copied never has a patch.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
 
     /* The column type depends on the stores, which are all of one kind. An empty table chooses it when the first store is added.

@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.time.Instant;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A point in hybrid logical time: 48 bits of milliseconds since 1970 and a 16-bit counter, in one {@code long}.
@@ -11,7 +16,9 @@ import java.time.Instant;
  *
  * @param packed milliseconds in the upper 48 bits, counter in the lower 16
  */
-public record HybridTimestamp(long packed) implements Comparable<HybridTimestamp> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+public record HybridTimestamp(long packed) implements Comparable<HybridTimestamp>, Serializable {
 
     /** The smallest timestamp. */
     public static final HybridTimestamp ZERO = new HybridTimestamp(0);
@@ -115,5 +122,9 @@ public record HybridTimestamp(long packed) implements Comparable<HybridTimestamp
     @Override
     public String toString() {
         return millis() + "ms+" + counter();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

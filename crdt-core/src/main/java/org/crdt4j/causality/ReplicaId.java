@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * The identity of a replica: 64 random bits, and an incarnation that increases whenever the replica may have lost events.
@@ -14,7 +19,9 @@ import java.util.random.RandomGenerator;
  * @param id the random part
  * @param incarnation the number of the incarnation, from 0
  */
-public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaId> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaId>, Serializable {
 
     /** Refuses a negative incarnation. */
     public ReplicaId {
@@ -84,5 +91,9 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
     /* Creating a generator takes longer than loading a small object. */
     private static final class Generator {
         static final SecureRandom SHARED = new SecureRandom();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

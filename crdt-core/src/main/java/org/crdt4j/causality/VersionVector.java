@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.internal.MaxVector;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A summary of history without gaps: for each replica, all events up to a number. Immutable.
@@ -19,7 +24,10 @@ import org.crdt4j.internal.MaxVector;
  * <p>For n replicas, reading an entry takes O(log n); joining, comparing and raising an entry take O(n). See Mattern, "Virtual Time and
  * Global States of Distributed Systems", 1989, and Parker et al., "Detection of Mutual Inconsistency", 1983.
  */
-public final class VersionVector implements DotCover {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class VersionVector implements DotCover, Serializable {
 
     private static final VersionVector EMPTY = new VersionVector(MaxVector.empty());
 
@@ -237,5 +245,9 @@ public final class VersionVector implements DotCover {
     @Override
     public String toString() {
         return entries.toString();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.Map;
@@ -13,9 +14,13 @@ import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.error.InsufficientRightsException;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +48,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Balegas et al., "Extending Eventually Consistent Cloud Databases for Enforcing Numeric Invariants", 2015.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInteger>>
-        implements Mergeable<BoundedCounter> {
+        implements Mergeable<BoundedCounter>, SerializableObject {
 
     /* rights(i) = R[i][i] + sum of R[j][i] - sum of R[i][j] - U[i]. Replica i knows its own row and U[i] exactly, but may not have received
      * every transfer to it. It may underestimate its rights but never overestimates them, so every decrement is covered. Another replica
@@ -289,5 +296,9 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     @Override
     public String toString() {
         return "BoundedCounter[" + bigValue() + "]";
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,10 +24,14 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +55,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Compare Weidner, Almeida, "An Oblivious Observed-Reset Embeddable Replicated Counter", 2022.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapChange<K, ValueChange<BigInteger>>>
-        implements Mergeable<CounterMap<K>> {
+        implements Mergeable<CounterMap<K>>, SerializableObject {
 
     /* A key holds the store of a resettable counter. Removing the key resets it, which leaves marks that count 0; a key with no other marks
      * is absent. A present key with the count 0 still has different marks, so no other flag is needed. */
@@ -335,5 +342,9 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
 
     private static BigInteger sumOf(@Nullable CountStore counts) {
         return counts == null ? BigInteger.ZERO : counts.sum();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.math.BigInteger;
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
@@ -12,8 +13,12 @@ import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A counter that only grows (G-counter).
@@ -31,9 +36,11 @@ import org.crdt4j.platform.Exact;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInteger>>
-        implements Mergeable<GrowOnlyCounter> {
+        implements Mergeable<GrowOnlyCounter>, SerializableObject {
 
     /* Only the replica itself raises its number, so the maximum is the newest, and the join loses nothing. */
 
@@ -168,5 +175,9 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
     @Override
     public String toString() {
         return "GrowOnlyCounter[" + bigValue() + "]";
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.math.BigInteger;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -25,6 +28,9 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.LiveMaxima;
 import org.crdt4j.internal.Maxima;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +50,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<BigInteger>>
-        implements Mergeable<PnCounter> {
+        implements Mergeable<PnCounter>, SerializableObject {
 
     /* Two grow-only counters, one for increments and one for decrements, which join independently. Only the replica itself raises its
      * numbers, so the maximum is the newest. */
@@ -216,7 +224,10 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     }
 
     /** The total increments and decrements of each replica: the counter's delta and state. Immutable. */
-    public static final class Tallies implements Delta<Tallies>, RunningTotals<Tallies> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    @SuppressWarnings("serial") // the serial form is written, and no field
+    public static final class Tallies implements Delta<Tallies>, RunningTotals<Tallies>, Serializable {
 
         /* A delta holds the numbers of one replica in its fields and creates a table only on demand. Threads that create it concurrently
          * create equal tables, and the last one remains, so only counts() reads the field. */
@@ -383,5 +394,13 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
                 return only == null ? tally.isBottom() : only.equals(replica);
             }
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.math.BigInteger;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
@@ -17,9 +18,13 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +44,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Compare Weidner, Almeida, "An Oblivious Observed-Reset Embeddable Replicated Counter", 2022.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<BigInteger>>
-        implements Mergeable<ResettableCounter> {
+        implements Mergeable<ResettableCounter>, SerializableObject {
 
     private static final CausalType<ResettableCounter, CountStore, ValueChange<BigInteger>> TYPE =
             new CausalType<>("resettable-counter", CountStore.empty(), ResettableCounter::new, CountStore.format());
@@ -226,5 +234,9 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     @Override
     public String toString() {
         return "ResettableCounter[" + bigValue() + "]";
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,13 +24,19 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.Maxima;
 import org.crdt4j.internal.SortedTree;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rights to decrement that each replica has created, transferred and used: the delta and the state of a {@link BoundedCounter}.
  * Immutable; the join takes the maximum of each number.
  */
-public final class Rights implements Delta<Rights>, RunningTotals<Rights> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class Rights implements Delta<Rights>, RunningTotals<Rights>, Serializable {
 
     /* given = R[from][to]: the total that `from` has transferred to `to`; if both are the same, the total that it has created by
      * increments. used = U[i]: the total decrements of i. Only `from` raises R[from][..] and U[from], except in Reclaims. No number is 0. */
@@ -395,5 +403,9 @@ public final class Rights implements Delta<Rights>, RunningTotals<Rights> {
     @Override
     public String toString() {
         return "given " + given + ", used " + used;
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.math.BigInteger;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,13 +20,19 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.LiveMaxima;
 import org.crdt4j.internal.Maxima;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The total of each replica: the delta and the state of counters that only grow. Immutable; the join takes the maximum of each replica's
  * number.
  */
-public final class Tally implements Delta<Tally>, RunningTotals<Tally> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class Tally implements Delta<Tally>, RunningTotals<Tally>, Serializable {
 
     /* A delta holds the number of one replica in its fields and creates a table only on demand. Every other tally is a table from the start
      * and has no replica of its own.
@@ -259,5 +267,9 @@ public final class Tally implements Delta<Tally>, RunningTotals<Tally> {
             }
             return of(table);
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

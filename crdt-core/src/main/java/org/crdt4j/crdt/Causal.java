@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +14,9 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.SmallCover;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the kind of store
  */
-public class Causal<S extends DotStore<S>> implements Delta<Causal<S>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public class Causal<S extends DotStore<S>> implements Delta<Causal<S>>, Serializable {
 
     /* The context of a small delta follows from its store, so it is only created on demand. Threads that create it concurrently create
      * equal contexts, so either result may remain in the field. */
@@ -188,5 +196,9 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>> {
     @Override
     public final String toString() {
         return "Causal[store=" + store() + ", context=" + context() + "]";
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.List;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Reissuable;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A value of a lattice as a delta.
@@ -11,7 +16,10 @@ import org.crdt4j.causality.Reissuable;
  * @param value the value
  * @param lattice how values join
  */
-public record LatticeValue<V>(V value, Lattice<V> lattice) implements Delta<LatticeValue<V>>, Reissuable.SelfContained {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+public record LatticeValue<V>(V value, Lattice<V> lattice)
+        implements Delta<LatticeValue<V>>, Reissuable.SelfContained, Serializable {
 
     @Override
     public LatticeValue<V> join(LatticeValue<V> other) {
@@ -60,5 +68,9 @@ public record LatticeValue<V>(V value, Lattice<V> lattice) implements Delta<Latt
      */
     public static <V> WireFormat<LatticeValue<V>> format(Lattice<V> lattice) {
         return WireFormat.of(lattice.format(), LatticeValue::value, value -> new LatticeValue<>(value, lattice));
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

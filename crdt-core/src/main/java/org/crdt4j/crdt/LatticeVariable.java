@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Objects;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +18,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the values; they must be immutable
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, ValueChange<V>>
-        implements Mergeable<LatticeVariable<V>> {
+        implements Mergeable<LatticeVariable<V>>, SerializableObject {
 
     private final String name;
     private final Lattice<V> lattice;
@@ -70,5 +77,9 @@ public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, Value
         if (!lattice.join(state().value(), lattice.bottom()).equals(state().value())) {
             throw new IllegalStateException("the bottom of the lattice adds something to " + state());
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -8,10 +9,17 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** The context of an object outside of a replica. Each object has its own, since the context records what that object has seen. */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 final class StandaloneContext implements ReplicaContext {
+
+    /* This class has no serial form. Its annotations make Kryo refuse an object of the application's own type, instead of copying its
+     * identity. */
 
     /* One clock serves the process, so of two writes in one millisecond the later one wins, also in different copies. */
     private static final HybridClock SYSTEM_CLOCK = new HybridClock(Clock.systemUTC());

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * An operation as it is sent: with its dot, its dependencies and its time.
@@ -15,7 +20,10 @@ import org.crdt4j.causality.VersionVector;
  * depend on; the author's own previous operations are always required
  * @param time the time when it was made
  */
-public record Tagged<O>(O operation, Dot dot, VersionVector dependencies, HybridTimestamp time) {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+public record Tagged<O>(O operation, Dot dot, VersionVector dependencies, HybridTimestamp time)
+        implements Serializable {
 
     /**
      * Returns the format of tagged operations.
@@ -42,5 +50,9 @@ public record Tagged<O>(O operation, Dot dot, VersionVector dependencies, Hybrid
                 return new Tagged<>(operation.read(in), dot, dependencies, time);
             }
         };
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -26,10 +27,14 @@ import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.document.WritePlan.Purpose;
 import org.crdt4j.map.KeyRole;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.NestingMap;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +63,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Brown et al., "Riak DT Map: a composable, convergent replicated dictionary", 2014; Kleppmann, Beresford, "A Conflict-Free Replicated
  * JSON Datatype", 2017; Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class Document
         extends NestingMap<Field, FieldObject<?, ?, ?>, FieldStore, Object, MapChange<Path, Optional<Object>>>
-        implements Mergeable<Document> {
+        implements Mergeable<Document>, SerializableObject {
 
     /** The maximum number of names in a path. */
     public static final int MAX_DEPTH = 16;
@@ -341,6 +349,12 @@ public final class Document
     @SuppressWarnings("unchecked") // the plain form of a map has string keys
     public Map<String, Object> toMap() {
         return (Map<String, Object>) Objects.requireNonNull(PlainValues.of(valueForPlainForm()));
+    }
+
+    @InternalApi
+    @Override
+    public Object jsonValue() {
+        return toMap();
     }
 
     /** Returns the value of which {@link #toMap} is the plain form. */
@@ -626,5 +640,9 @@ public final class Document
     @SuppressWarnings("unchecked")
     private static void lift(String name, Map<?, ?> inside, Map<Path, Optional<Object>> whole) {
         inside.forEach((path, change) -> whole.put(((Path) path).within(name), (Optional<Object>) change));
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

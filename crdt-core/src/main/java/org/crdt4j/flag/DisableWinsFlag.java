@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.flag;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.ReplicaId;
@@ -11,7 +12,11 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +33,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Boolean>>
-        implements Mergeable<DisableWinsFlag> {
+        implements Mergeable<DisableWinsFlag>, SerializableObject {
 
     private static final CausalType<DisableWinsFlag, RemoveWins, ValueChange<Boolean>> TYPE =
             new CausalType<>("disable-wins-flag", RemoveWins.nothing(), DisableWinsFlag::new, RemoveWins.format());
@@ -125,5 +132,9 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
     @Override
     public @Nullable ValueChange<Boolean> change(RemoveWins before, RemoveWins after) {
         return ValueChange.between(before.isThere(), after.isThere());
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.flag;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.ReplicaId;
@@ -10,8 +11,12 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +32,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018; Brown et al., "Riak DT Map", 2014.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean>>
-        implements Mergeable<EnableWinsFlag> {
+        implements Mergeable<EnableWinsFlag>, SerializableObject {
 
     /* The flag is on as long as it has a dot. An enable replaces its dots with a new one; a disable removes them all. If a version vector
      * recorded the disabled enables instead, a disable would also cancel enables that it has not seen. */
@@ -105,5 +112,9 @@ public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean
     @Override
     public @Nullable ValueChange<Boolean> change(DotSet before, DotSet after) {
         return ValueChange.between(!before.isEmpty(), !after.isEmpty());
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

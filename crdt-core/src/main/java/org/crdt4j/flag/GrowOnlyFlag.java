@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.flag;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Objects;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.CrdtType;
@@ -9,10 +10,14 @@ import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +28,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueChange<Boolean>>
-        implements Mergeable<GrowOnlyFlag> {
+        implements Mergeable<GrowOnlyFlag>, SerializableObject {
 
     private static final LatticeType<GrowOnlyFlag, State, ValueChange<Boolean>> TYPE =
             new LatticeType<>("grow-only-flag", State.OFF, GrowOnlyFlag::new, State.FORMAT);
@@ -123,5 +131,9 @@ public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueCha
         public boolean isBottom() {
             return this == OFF;
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

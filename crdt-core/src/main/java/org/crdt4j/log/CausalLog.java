@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.log;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +25,11 @@ import org.crdt4j.crdt.LogChange;
 import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +54,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the posted items
  */
-public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> implements Mergeable<CausalLog<E>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>>
+        implements Mergeable<CausalLog<E>>, SerializableObject {
 
     /* LogStore explains why its join is correct, Timeline why its order is.
      *
@@ -358,5 +367,9 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> im
             throw new IllegalStateException("the order is " + entries() + ", waiting " + waiting() + ", but should be "
                     + rebuilt.entries() + ", waiting " + rebuilt.waiting());
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

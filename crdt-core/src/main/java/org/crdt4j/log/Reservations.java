@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.log;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,9 +23,13 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +51,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Helland, Campbell, "Building on Quicksand", 2009 (memories, guesses and apologies); Terry et al., "Managing Update Conflicts in
  * Bayou", 1995.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.Change>
-        implements Mergeable<Reservations> {
+        implements Mergeable<Reservations>, SerializableObject {
 
     /* The store has the events: units above 0 are restocked, units below 0 are reserved. Events have no parents. They are not needed, since
      * a hybrid time is later than everything that its author had seen.
@@ -440,5 +448,9 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
                 .map(each -> each.units() + (each.isAccepted() ? " accepted" : " rejected") + " (" + each.id() + ")")
                 .toList();
         return texts.isEmpty() ? "" : "; " + label + ": " + String.join(", ", texts);
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,8 +32,12 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,8 +69,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Gray, Cheriton, "Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency", 1989.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, MapChange<K, RegisterChange<V>>>
-        implements Mergeable<ExpiringMap<K, V>> {
+        implements Mergeable<ExpiringMap<K, V>>, SerializableObject {
 
     /* The state and its join are those of a last-writer-wins map. A watch belongs to the newest write of a key and starts with it; it is
      * not part of the state. An entry is visible unless the watch of this very write has expired. Watches of superseded writes stay in the
@@ -576,5 +584,9 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         if (shown != size()) {
             throw new IllegalStateException("size is " + size() + ", but " + shown + " entries have not expired");
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
@@ -25,7 +26,11 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,9 +54,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapChange<K, RegisterChange<V>>>
-        implements Mergeable<LastWriterWinsMap<K, V>> {
+        implements Mergeable<LastWriterWinsMap<K, V>>, SerializableObject {
 
     private static final CausalType<
                     LastWriterWinsMap<Object, Object>,
@@ -238,5 +245,9 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
                 }
             };
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -3,6 +3,7 @@ package org.crdt4j.map;
 
 import java.time.Duration;
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
@@ -42,7 +43,9 @@ public record Leased<V>(V value, long leaseMillis) {
         return "a lease must be positive and at most " + MAX_LEASE.toDays() + " days: " + lease;
     }
 
-    static <V> WireFormat<Leased<V>> format(WireFormat<V> value) {
+    /** Returns the format. */
+    @InternalApi
+    public static <V> WireFormat<Leased<V>> format(WireFormat<V> value) {
         return new WireFormat<>() {
             @Override
             public void write(Leased<V> leased, WireOutput out) {

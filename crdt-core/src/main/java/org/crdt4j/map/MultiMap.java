@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -18,9 +19,13 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.LiveSet;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +47,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>>, MapChange<K, SetChange<V>>>
-        implements Mergeable<MultiMap<K, V>> {
+        implements Mergeable<MultiMap<K, V>>, SerializableObject {
 
     /* A value is under its key as long as it has a dot, like an element of an add-wins set. A dot map of dot maps is itself a dot store,
      * whose join compares key by key and value by value with the contexts of the whole map. So keys need no dots of their own. */
@@ -269,5 +276,9 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
 
     private DotMap<V, DotSet> orEmpty(@Nullable DotMap<V, DotSet> values) {
         return values == null ? DotMap.empty() : values;
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,7 +16,11 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A map from keys to replicated children of one causal type: sets, counters, registers or maps, nested to any depth (OR-map).
@@ -42,9 +47,12 @@ import org.crdt4j.crdt.WireFormat;
  * @param <S> the dot store of a child
  * @param <C> the change reports of a child
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends DotStore<S>, C>
-        extends NestingMap<K, T, S, C, MapChange<K, Optional<C>>> implements Mergeable<ObservedRemoveMap<K, T, S, C>> {
+        extends NestingMap<K, T, S, C, MapChange<K, Optional<C>>>
+        implements Mergeable<ObservedRemoveMap<K, T, S, C>>, SerializableObject {
 
     private final CausalType<T, S, C> childType;
 
@@ -162,5 +170,9 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
     @Override
     protected MapChange<K, Optional<C>> reportOf(MapChange<K, Optional<C>> change) {
         return change;
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -18,6 +20,9 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * Detects repeated events by their ids, for events that have an id and a time but no offset. For events with offsets, use {@link SourceId},
@@ -246,7 +251,9 @@ public final class EventWindow {
      * @param windowMillis how much older than the newest an event may be
      * @param ids the latest time of each id in milliseconds since 1970; none is older than the greatest one minus the window
      */
-    public record State(long windowMillis, Map<Object, Long> ids) implements Delta<State> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record State(long windowMillis, Map<Object, Long> ids) implements Delta<State>, Serializable {
 
         /** Copies the map and refuses ids that are too old. */
         public State {
@@ -294,6 +301,10 @@ public final class EventWindow {
          */
         public static WireFormat<State> format() {
             return new Format();
+        }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
         }
     }
 

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * An operation on a flag: turns it on or off and replaces the operations that its author had seen.
@@ -13,7 +18,9 @@ import org.crdt4j.crdt.WireFormat;
  * @param observed the dots of the current operations that its author had seen
  */
 @InternalApi
-public record FlagOperation(boolean isEnabling, DotSet observed) {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+public record FlagOperation(boolean isEnabling, DotSet observed) implements Serializable {
 
     /** Refuses null. */
     public FlagOperation {
@@ -28,5 +35,9 @@ public record FlagOperation(boolean isEnabling, DotSet observed) {
                 WireFormat.dotSet(),
                 FlagOperation::observed,
                 FlagOperation::new);
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

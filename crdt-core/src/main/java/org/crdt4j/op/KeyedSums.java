@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +12,9 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.Halving;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * The total of each replica's operations for each key: the state of an {@link OpCounterMap}. Immutable.
@@ -17,7 +22,10 @@ import org.crdt4j.internal.Halving;
  * <p>The operations of a replica take effect in their order, so its totals are determined by the number of its latest one. If there are two
  * parts of a replica, the later one contains the other.
  */
-public final class KeyedSums<K> implements Delta<KeyedSums<K>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class KeyedSums<K> implements Delta<KeyedSums<K>>, Serializable {
 
     private static final KeyedSums<Object> NONE = new KeyedSums<>(Map.of());
 
@@ -123,5 +131,9 @@ public final class KeyedSums<K> implements Delta<KeyedSums<K>> {
     @Override
     public String toString() {
         return new TreeMap<>(parts).toString();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
@@ -11,8 +13,12 @@ import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.crdt4j.set.AddWinsSet;
 
 /**
@@ -35,8 +41,11 @@ import org.crdt4j.set.AddWinsSet;
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011; Bieniusa et
  * al., "An Optimized Conflict-free Replicated Set", 2012.
  */
-public final class OpAddWinsSet<E>
-        extends OpSet<E, AddWinsSet<E>, Causal<DotMap<E, DotSet>>, OpAddWinsSet.Operation<E>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpAddWinsSet<E> extends OpSet<E, AddWinsSet<E>, Causal<DotMap<E, DotSet>>, OpAddWinsSet.Operation<E>>
+        implements SerializableObject {
 
     private static final OpType<OpAddWinsSet<Object>, Operation<Object>, Causal<DotMap<Object, DotSet>>> TYPE =
             new OpType<>(
@@ -103,7 +112,9 @@ public final class OpAddWinsSet<E>
     }
 
     /** Adds an element and replaces the adds that the source had seen. */
-    public record Add<E>(E element, DotSet observed) implements Operation<E> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Add<E>(E element, DotSet observed) implements Operation<E>, Serializable {
 
         /** Refuses null. */
         public Add {
@@ -115,10 +126,16 @@ public final class OpAddWinsSet<E>
         public Causal<DotMap<E, DotSet>> delta(Dot dot) {
             return replacing(element, DotSet.of(dot.replica(), dot.counter()), observed, dot);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /** Removes an element by cancelling the adds that the source had seen. */
-    public record Remove<E>(E element, DotSet observed) implements Operation<E> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Remove<E>(E element, DotSet observed) implements Operation<E>, Serializable {
 
         /** Refuses null. */
         public Remove {
@@ -130,6 +147,10 @@ public final class OpAddWinsSet<E>
         public Causal<DotMap<E, DotSet>> delta(Dot dot) {
             return replacing(element, DotSet.empty(), observed, dot);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /**
@@ -137,7 +158,10 @@ public final class OpAddWinsSet<E>
      *
      * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
      */
-    public record Clear<E>(CausalContext observed) implements Operation<E>, Reissuable.Operation<Operation<E>> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Clear<E>(CausalContext observed)
+            implements Operation<E>, Reissuable.Operation<Operation<E>>, Serializable {
 
         /** Refuses null. */
         public Clear {
@@ -154,5 +178,13 @@ public final class OpAddWinsSet<E>
         public Causal<DotMap<E, DotSet>> delta(Dot dot) {
             return clearing(observed, dot);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

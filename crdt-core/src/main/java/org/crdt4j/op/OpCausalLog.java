@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -17,10 +19,14 @@ import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.LogChange;
 import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.log.CausalLog;
 import org.crdt4j.log.LogStore;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A log that contains every post once, after the posts that it answers, in the same order at every replica, operation-based (op-based
@@ -47,8 +53,12 @@ import org.crdt4j.log.LogStore;
  *
  * @param <E> the posted items
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class OpCausalLog<E>
-        extends KernelCrdt<CausalLog<E>, Causal<LogStore<E>>, LogChange<E>, OpCausalLog.Operation<E>> {
+        extends KernelCrdt<CausalLog<E>, Causal<LogStore<E>>, LogChange<E>, OpCausalLog.Operation<E>>
+        implements SerializableObject {
 
     private static final OpType<OpCausalLog<Object>, Operation<Object>, Causal<LogStore<Object>>> TYPE = new OpType<>(
             "op-causal-log",
@@ -249,7 +259,9 @@ public final class OpCausalLog<E>
      * @param time the time of the post
      * @param parents the posts that it answers
      */
-    public record Post<E>(E item, EventTime time, DotSet parents) implements Operation<E> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Post<E>(E item, EventTime time, DotSet parents) implements Operation<E>, Serializable {
 
         /** Refuses null. */
         public Post {
@@ -263,6 +275,10 @@ public final class OpCausalLog<E>
             LogEntry<E> entry = new LogEntry<>(dot, time.at(tagged), item, parents);
             return new Causal<>(LogStore.of(entry), CausalContext.of(dot));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /**
@@ -271,7 +287,10 @@ public final class OpCausalLog<E>
      * @param <E> the posted items
      * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
      */
-    public record Clear<E>(CausalContext observed) implements Operation<E>, Reissuable.Operation<Operation<E>> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Clear<E>(CausalContext observed)
+            implements Operation<E>, Reissuable.Operation<Operation<E>>, Serializable {
 
         /** Refuses null. */
         public Clear {
@@ -288,5 +307,13 @@ public final class OpCausalLog<E>
         public Causal<LogStore<E>> delta(Dot dot, HybridTimestamp tagged) {
             return new Causal<>(LogStore.empty(), observed.join(CausalContext.of(dot)));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

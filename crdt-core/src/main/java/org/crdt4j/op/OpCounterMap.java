@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,12 +17,16 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.LayeredMap;
 import org.crdt4j.internal.Sets;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +45,12 @@ import org.jspecify.annotations.Nullable;
  * order between replicas does not matter. Counting takes O(1) for each key. The state is one number for each key and each replica (or
  * partition of a log) that has counted it. Keys need {@code equals} and {@code hashCode} and must be immutable. Not thread-safe.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class OpCounterMap<K>
-        implements OpCrdt<OpCounterMap.Add<K>, KeyedSums<K>, MapChange<K, ValueChange<BigInteger>>> {
+        implements OpCrdt<OpCounterMap.Add<K>, KeyedSums<K>, MapChange<K, ValueChange<BigInteger>>>,
+                SerializableObject {
 
     /* counts holds the sums over all parts. */
 
@@ -281,11 +291,21 @@ public final class OpCounterMap<K>
      *
      * @param amounts the number to add to each key, negative to subtract; copied
      */
-    public record Add<K>(Map<K, Long> amounts) {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Add<K>(Map<K, Long> amounts) implements Serializable {
 
         /** Copies the map. */
         public Add {
             amounts = Map.copyOf(amounts);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.RemoveWins;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.flag.DisableWinsFlag;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A flag in which disabling wins, operation-based (op-based DW-flag). It is initially off.
@@ -21,7 +26,10 @@ import org.crdt4j.flag.DisableWinsFlag;
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
-public final class OpDisableWinsFlag extends OpFlag<DisableWinsFlag, RemoveWins> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpDisableWinsFlag extends OpFlag<DisableWinsFlag, RemoveWins> implements SerializableObject {
 
     private static final OpType<OpDisableWinsFlag, FlagOperation, Causal<RemoveWins>> TYPE = new OpType<>(
             "op-disable-wins-flag", DisableWinsFlag.type(), OpDisableWinsFlag::new, FlagOperation.format());
@@ -39,5 +47,9 @@ public final class OpDisableWinsFlag extends OpFlag<DisableWinsFlag, RemoveWins>
     @Override
     RemoveWins storeAfter(boolean isEnabling, Dot dot) {
         return isEnabling ? RemoveWins.added(dot) : RemoveWins.removed(dot);
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A flag in which enabling wins, operation-based (op-based EW-flag). It is initially off.
@@ -21,7 +26,10 @@ import org.crdt4j.flag.EnableWinsFlag;
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018; Brown et al., "Riak DT Map", 2014.
  */
-public final class OpEnableWinsFlag extends OpFlag<EnableWinsFlag, DotSet> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpEnableWinsFlag extends OpFlag<EnableWinsFlag, DotSet> implements SerializableObject {
 
     private static final OpType<OpEnableWinsFlag, FlagOperation, Causal<DotSet>> TYPE =
             new OpType<>("op-enable-wins-flag", EnableWinsFlag.type(), OpEnableWinsFlag::new, FlagOperation.format());
@@ -39,5 +47,9 @@ public final class OpEnableWinsFlag extends OpFlag<EnableWinsFlag, DotSet> {
     @Override
     DotSet storeAfter(boolean isEnabling, Dot dot) {
         return isEnabling ? DotSet.of(dot) : DotSet.empty();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,6 +15,9 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.register.ExtremeRegister;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * Base class of the operation-based registers that keep the greatest or the least of all assigned values.
@@ -69,7 +74,9 @@ public abstract sealed class OpExtremeRegister<T extends ExtremeRegister<V>, V e
     }
 
     /** The operation: assigns a value. */
-    public record Assign<V>(V value) {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Assign<V>(V value) implements Serializable {
 
         /** Refuses null. */
         public Assign {
@@ -87,6 +94,10 @@ public abstract sealed class OpExtremeRegister<T extends ExtremeRegister<V>, V e
                 throw WireInput.corrupt("a value without an order: " + value.getClass());
             }
             return new Assign<>(value);
+        }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
         }
     }
 }

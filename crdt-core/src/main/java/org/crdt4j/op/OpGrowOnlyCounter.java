@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A counter that only goes up, operation-based (op-based G-counter).
@@ -18,7 +23,10 @@ import org.crdt4j.error.CorruptDataException;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class OpGrowOnlyCounter extends OpCounter {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpGrowOnlyCounter extends OpCounter implements SerializableObject {
 
     private static final OpType<OpGrowOnlyCounter, OpPnCounter.Add, Sums> TYPE = new OpType<>(
             "op-grow-only-counter",
@@ -57,5 +65,9 @@ public final class OpGrowOnlyCounter extends OpCounter {
             throw new CorruptDataException(
                     "an operation takes " + operation.amount() + " from a counter that only grows");
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

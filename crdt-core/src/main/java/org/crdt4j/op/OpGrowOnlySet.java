@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Collection;
 import java.util.Objects;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 
@@ -23,7 +29,11 @@ import org.crdt4j.set.GrowOnlySet;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>, OpGrowOnlySet.Add<E>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>, OpGrowOnlySet.Add<E>>
+        implements SerializableObject {
 
     private static final OpType<OpGrowOnlySet<Object>, Add<Object>, Elements<Object>> TYPE = new OpType<>(
             "op-grow-only-set",
@@ -63,11 +73,21 @@ public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>
     }
 
     /** The operation: adds elements. */
-    public record Add<E>(Elements<E> elements) {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Add<E>(Elements<E> elements) implements Serializable {
 
         /** Refuses null. */
         public Add {
             Objects.requireNonNull(elements, "elements");
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,9 +19,13 @@ import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.RegisterChange;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.map.LastWriterWinsMap;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A map in which the newest write of a key wins, operation-based (op-based LWW-map).
@@ -42,12 +48,16 @@ import org.crdt4j.map.LastWriterWinsMap;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class OpLastWriterWinsMap<K, V>
         extends KernelCrdt<
                 LastWriterWinsMap<K, V>,
                 Causal<DotMap<K, DotFun<Stamped<V>>>>,
                 MapChange<K, RegisterChange<V>>,
-                OpLastWriterWinsMap.Operation<K, V>> {
+                OpLastWriterWinsMap.Operation<K, V>>
+        implements SerializableObject {
 
     /* A clear has a single dot, which is then stored under every key that it removed. This is equivalent to one dot for each key: the join
      * decides key by key whether the store still has a dot that the context covers. */
@@ -235,7 +245,9 @@ public final class OpLastWriterWinsMap<K, V>
      * @param value its value
      * @param standing the time of the write, and the writes of the key that the source had seen
      */
-    public record Put<K, V>(K key, V value, Standing standing) implements Operation<K, V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Put<K, V>(K key, V value, Standing standing) implements Operation<K, V>, Serializable {
 
         /** Refuses null. */
         public Put {
@@ -248,6 +260,10 @@ public final class OpLastWriterWinsMap<K, V>
         public Causal<DotMap<K, DotFun<Stamped<V>>>> delta(Dot dot, HybridTimestamp time) {
             return of(key, standing.delta(value, dot, time));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /**
@@ -256,7 +272,9 @@ public final class OpLastWriterWinsMap<K, V>
      * @param key the key
      * @param standing the time of the removal, and the writes of the key that the source had seen
      */
-    public record Remove<K, V>(K key, Standing standing) implements Operation<K, V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Remove<K, V>(K key, Standing standing) implements Operation<K, V>, Serializable {
 
         /** Refuses null. */
         public Remove {
@@ -268,6 +286,10 @@ public final class OpLastWriterWinsMap<K, V>
         public Causal<DotMap<K, DotFun<Stamped<V>>>> delta(Dot dot, HybridTimestamp time) {
             return of(key, standing.delta(null, dot, time));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /**
@@ -275,7 +297,9 @@ public final class OpLastWriterWinsMap<K, V>
      *
      * @param keys the keys, each with the time of its removal and the writes of it that the source had seen; copied
      */
-    public record Clear<K, V>(Map<K, Standing> keys) implements Operation<K, V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Clear<K, V>(Map<K, Standing> keys) implements Operation<K, V>, Serializable {
 
         /** Copies the map. */
         public Clear {
@@ -294,5 +318,13 @@ public final class OpLastWriterWinsMap<K, V>
             });
             return new Causal<>(DotMap.of(removed, true), context.snapshot());
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

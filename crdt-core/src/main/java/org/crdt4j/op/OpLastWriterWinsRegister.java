@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,9 +15,13 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.RegisterChange;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A register in which the newest write wins, operation-based (op-based LWW-register).
@@ -36,12 +42,16 @@ import org.crdt4j.register.LastWriterWinsRegister;
  *
  * <p>Johnson, Thomas, "The maintenance of duplicate databases", RFC 677, 1975; Kulkarni et al., "Logical Physical Clocks", 2014.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class OpLastWriterWinsRegister<V>
         extends KernelCrdt<
                 LastWriterWinsRegister<V>,
                 Causal<DotFun<Stamped<V>>>,
                 RegisterChange<V>,
-                OpLastWriterWinsRegister.Operation<V>> {
+                OpLastWriterWinsRegister.Operation<V>>
+        implements SerializableObject {
 
     private static final OpType<OpLastWriterWinsRegister<Object>, Operation<Object>, Causal<DotFun<Stamped<Object>>>>
             TYPE = new OpType<>(
@@ -146,7 +156,9 @@ public final class OpLastWriterWinsRegister<V>
      * @param value the value
      * @param standing the time of the write, and the writes that its author had seen
      */
-    public record Assign<V>(V value, Standing standing) implements Operation<V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Assign<V>(V value, Standing standing) implements Operation<V>, Serializable {
 
         /** Refuses null. */
         public Assign {
@@ -158,6 +170,10 @@ public final class OpLastWriterWinsRegister<V>
         public Causal<DotFun<Stamped<V>>> delta(Dot dot, HybridTimestamp time) {
             return standing.delta(value, dot, time);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /**
@@ -165,7 +181,9 @@ public final class OpLastWriterWinsRegister<V>
      *
      * @param observed the dots of the writes that its author had seen
      */
-    public record Clear<V>(DotSet observed) implements Operation<V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Clear<V>(DotSet observed) implements Operation<V>, Serializable {
 
         /** Refuses null. */
         public Clear {
@@ -176,5 +194,13 @@ public final class OpLastWriterWinsRegister<V>
         public Causal<DotFun<Stamped<V>>> delta(Dot dot, HybridTimestamp time) {
             return new Causal<>(DotFun.empty(), contextOf(observed, dot));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Optional;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.register.MaxRegister;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A register that keeps the greatest value, operation-based (op-based max-register): a highest bid, a high-water mark, the latest version
@@ -23,7 +28,11 @@ import org.crdt4j.register.MaxRegister;
  *
  * @param <V> the values; they must be immutable
  */
-public final class OpMaxRegister<V extends Comparable<? super V>> extends OpExtremeRegister<MaxRegister<V>, V> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpMaxRegister<V extends Comparable<? super V>> extends OpExtremeRegister<MaxRegister<V>, V>
+        implements SerializableObject {
 
     /** Creates a register without a value. */
     public OpMaxRegister() {
@@ -34,5 +43,9 @@ public final class OpMaxRegister<V extends Comparable<? super V>> extends OpExtr
     public static <V extends Comparable<? super V>>
             OpType<OpMaxRegister<V>, Assign<V>, LatticeValue<Optional<V>>> type() {
         return new OpType<>("op-max-register", MaxRegister.<V>type(), OpMaxRegister::new, Assign.format());
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

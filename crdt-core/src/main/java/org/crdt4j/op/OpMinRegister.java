@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Optional;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.register.MinRegister;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A register that keeps the least value, operation-based (op-based min-register): a lowest offer, the time of the first event.
@@ -22,7 +27,11 @@ import org.crdt4j.register.MinRegister;
  *
  * @param <V> the values; they must be immutable
  */
-public final class OpMinRegister<V extends Comparable<? super V>> extends OpExtremeRegister<MinRegister<V>, V> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpMinRegister<V extends Comparable<? super V>> extends OpExtremeRegister<MinRegister<V>, V>
+        implements SerializableObject {
 
     /** Creates a register without a value. */
     public OpMinRegister() {
@@ -33,5 +42,9 @@ public final class OpMinRegister<V extends Comparable<? super V>> extends OpExtr
     public static <V extends Comparable<? super V>>
             OpType<OpMinRegister<V>, Assign<V>, LatticeValue<Optional<V>>> type() {
         return new OpType<>("op-min-register", MinRegister.<V>type(), OpMinRegister::new, Assign.format());
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

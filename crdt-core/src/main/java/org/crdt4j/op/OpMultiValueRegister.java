@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.causality.Dot;
@@ -9,10 +11,14 @@ import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A register that keeps all concurrent values, operation-based (op-based MV-register).
@@ -31,9 +37,13 @@ import org.crdt4j.register.MultiValueRegister;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class OpMultiValueRegister<V>
         extends KernelCrdt<
-                MultiValueRegister<V>, Causal<DotFun<V>>, ValueChange<Set<V>>, OpMultiValueRegister.Operation<V>> {
+                MultiValueRegister<V>, Causal<DotFun<V>>, ValueChange<Set<V>>, OpMultiValueRegister.Operation<V>>
+        implements SerializableObject {
 
     private static final OpType<OpMultiValueRegister<Object>, Operation<Object>, Causal<DotFun<Object>>> TYPE =
             new OpType<>(
@@ -108,7 +118,9 @@ public final class OpMultiValueRegister<V>
      * @param value the value
      * @param observed the dots of the values that its author had seen
      */
-    public record Assign<V>(V value, DotSet observed) implements Operation<V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Assign<V>(V value, DotSet observed) implements Operation<V>, Serializable {
 
         /** Refuses null. */
         public Assign {
@@ -120,6 +132,10 @@ public final class OpMultiValueRegister<V>
         public Causal<DotFun<V>> delta(Dot dot) {
             return new Causal<>(DotFun.of(dot, value), contextOf(observed, dot));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /**
@@ -127,7 +143,9 @@ public final class OpMultiValueRegister<V>
      *
      * @param observed the dots of the values that its author had seen
      */
-    public record Clear<V>(DotSet observed) implements Operation<V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Clear<V>(DotSet observed) implements Operation<V>, Serializable {
 
         /** Refuses null. */
         public Clear {
@@ -138,5 +156,13 @@ public final class OpMultiValueRegister<V>
         public Causal<DotFun<V>> delta(Dot dot) {
             return new Causal<>(DotFun.empty(), contextOf(observed, dot));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Objects;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A counter that goes up and down, operation-based (op-based PN-counter).
@@ -19,7 +25,10 @@ import org.crdt4j.crdt.WireFormat;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class OpPnCounter extends OpCounter {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpPnCounter extends OpCounter implements SerializableObject {
 
     private static final OpType<OpPnCounter, Add, Sums> TYPE = new OpType<>(
             "op-pn-counter",
@@ -72,5 +81,16 @@ public final class OpPnCounter extends OpCounter {
      *
      * @param amount the number to add; negative to subtract
      */
-    public record Add(long amount) {}
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Add(long amount) implements Serializable {
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
+    }
 }

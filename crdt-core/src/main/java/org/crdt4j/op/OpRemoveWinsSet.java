@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
@@ -13,8 +15,12 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.RemoveWins;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.crdt4j.set.RemoveWinsSet;
 
 /**
@@ -37,8 +43,12 @@ import org.crdt4j.set.RemoveWinsSet;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class OpRemoveWinsSet<E>
-        extends OpSet<E, RemoveWinsSet<E>, Causal<DotMap<E, RemoveWins>>, OpRemoveWinsSet.Operation<E>> {
+        extends OpSet<E, RemoveWinsSet<E>, Causal<DotMap<E, RemoveWins>>, OpRemoveWinsSet.Operation<E>>
+        implements SerializableObject {
 
     private static final OpType<OpRemoveWinsSet<Object>, Operation<Object>, Causal<DotMap<Object, RemoveWins>>> TYPE =
             new OpType<>(
@@ -123,7 +133,9 @@ public final class OpRemoveWinsSet<E>
     }
 
     /** Adds an element and replaces the adds and removes of it that the source had seen. */
-    public record Add<E>(E element, DotSet observed) implements Operation<E> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Add<E>(E element, DotSet observed) implements Operation<E>, Serializable {
 
         /** Refuses null. */
         public Add {
@@ -135,10 +147,16 @@ public final class OpRemoveWinsSet<E>
         public Causal<DotMap<E, RemoveWins>> delta(Dot dot) {
             return replacing(element, RemoveWins.added(dot), observed, dot);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /** Removes an element and replaces the adds and removes of it that the source had seen. */
-    public record Remove<E>(E element, DotSet observed) implements Operation<E> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Remove<E>(E element, DotSet observed) implements Operation<E>, Serializable {
 
         /** Refuses null. */
         public Remove {
@@ -150,6 +168,10 @@ public final class OpRemoveWinsSet<E>
         public Causal<DotMap<E, RemoveWins>> delta(Dot dot) {
             return replacing(element, RemoveWins.removed(dot), observed, dot);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /**
@@ -157,7 +179,10 @@ public final class OpRemoveWinsSet<E>
      *
      * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
      */
-    public record Clear<E>(CausalContext observed) implements Operation<E>, Reissuable.Operation<Operation<E>> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Clear<E>(CausalContext observed)
+            implements Operation<E>, Reissuable.Operation<Operation<E>>, Serializable {
 
         /** Refuses null. */
         public Clear {
@@ -174,6 +199,10 @@ public final class OpRemoveWinsSet<E>
         public Causal<DotMap<E, RemoveWins>> delta(Dot dot) {
             return clearing(observed, dot);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /**
@@ -181,7 +210,9 @@ public final class OpRemoveWinsSet<E>
      *
      * @param tombstones the absent elements with their latest events
      */
-    public record Forget<E>(DotMap<E, RemoveWins> tombstones) implements Operation<E> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Forget<E>(DotMap<E, RemoveWins> tombstones) implements Operation<E>, Serializable {
 
         /** Refuses null. */
         public Forget {
@@ -192,5 +223,13 @@ public final class OpRemoveWinsSet<E>
         public Causal<DotMap<E, RemoveWins>> delta(Dot dot) {
             return new Causal<>(RemoveWinsSet.forgetting(tombstones), contextOf(tombstones, dot));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Collection;
 import java.util.List;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ListChange;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.sequence.Sequence;
 import org.crdt4j.sequence.SequenceOperation;
 import org.crdt4j.sequence.SequenceStore;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A list that several replicas can edit concurrently, operation-based (op-based sequence CRDT).
@@ -23,7 +28,10 @@ import org.crdt4j.sequence.SequenceStore;
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
-public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListChange<E>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListChange<E>> implements SerializableObject {
 
     private static final OpType<OpSequence<Object>, SequenceOperation, Causal<SequenceStore>> TYPE =
             new OpType<>("op-sequence", Sequence.type(), OpSequence::new, SequenceOperation.formatOfLists());
@@ -104,5 +112,9 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      */
     public SequenceOperation removeRange(int start, int end) {
         return SequenceOperation.remove(kernel(), start, end);
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.sequence.SequenceOperation;
 import org.crdt4j.sequence.SequenceStore;
 import org.crdt4j.sequence.Text;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A text that several replicas can edit concurrently, operation-based (op-based sequence CRDT).
@@ -24,7 +29,10 @@ import org.crdt4j.sequence.Text;
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
-public final class OpText extends SequenceOperations<Text, TextChange> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpText extends SequenceOperations<Text, TextChange> implements SerializableObject {
 
     private static final OpType<OpText, SequenceOperation, Causal<SequenceStore>> TYPE =
             new OpType<>("op-text", Text.type(), OpText::new, SequenceOperation.formatOfTexts());
@@ -84,5 +92,9 @@ public final class OpText extends SequenceOperations<Text, TextChange> {
      */
     public SequenceOperation delete(int start, int end) {
         return SequenceOperation.remove(kernel(), start, end);
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Collection;
 import java.util.Objects;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.TwoPhaseSet;
 import org.crdt4j.set.TwoPhaseSet.Phases;
@@ -26,7 +32,11 @@ import org.crdt4j.set.TwoPhaseSet.Phases;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, OpTwoPhaseSet.Operation<E>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, OpTwoPhaseSet.Operation<E>>
+        implements SerializableObject {
 
     private static final OpType<OpTwoPhaseSet<Object>, Operation<Object>, Phases<Object>> TYPE = new OpType<>(
             "op-two-phase-set",
@@ -101,7 +111,9 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
     }
 
     /** Adds elements, except those that were removed. */
-    public record Add<E>(Elements<E> elements) implements Operation<E> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Add<E>(Elements<E> elements) implements Operation<E>, Serializable {
 
         /** Refuses null. */
         public Add {
@@ -112,10 +124,16 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
         public Phases<E> delta() {
             return Phases.added(elements);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /** Removes elements permanently. */
-    public record Remove<E>(Elements<E> elements) implements Operation<E> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    public record Remove<E>(Elements<E> elements) implements Operation<E>, Serializable {
 
         /** Refuses null. */
         public Remove {
@@ -126,5 +144,13 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
         public Phases<E> delta() {
             return Phases.removed(elements);
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

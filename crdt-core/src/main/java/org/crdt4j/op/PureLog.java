@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -20,6 +22,9 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <O> the operations
  */
-public final class PureLog<O> implements Delta<PureLog<O>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class PureLog<O> implements Delta<PureLog<O>>, Serializable {
 
     /* kept is a dot store with the context delivered: an operation that was delivered and is not kept was made redundant.
      *
@@ -295,5 +303,9 @@ public final class PureLog<O> implements Delta<PureLog<O>> {
     @Override
     public String toString() {
         return kept + " of " + (gap() == null ? delivered() : delivered);
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

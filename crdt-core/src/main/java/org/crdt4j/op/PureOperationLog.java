@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -9,10 +10,14 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +44,10 @@ import org.jspecify.annotations.Nullable;
  * @param <O> the operations
  * @param <V> the values
  */
-public final class PureOperationLog<O, V> implements OpCrdt<O, PureLog<O>, ValueChange<V>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class PureOperationLog<O, V> implements OpCrdt<O, PureLog<O>, ValueChange<V>>, SerializableObject {
 
     /* value is the result of the specification for the kept operations, null until needed. PureLog explains why states can be joined. */
 
@@ -189,5 +197,9 @@ public final class PureOperationLog<O, V> implements OpCrdt<O, PureLog<O>, Value
     @Override
     public String toString() {
         return "PureOperationLog[" + value() + "]";
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,9 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * The data of a {@link CausalDelivery} that has to be stored across a restart, together with the state of the object at the same moment.
@@ -27,13 +32,16 @@ import org.crdt4j.crdt.WireOutput;
  * @param pending the operations that were accepted and not delivered, by dot
  * @param stability the tracker of causal stability, empty if stability is not tracked
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 public record Saved<O>(
         ReplicaId replica,
         VersionVector delivered,
         VersionVector dependencies,
         HybridTimestamp time,
         List<Pending<O>> pending,
-        Optional<CausalStability.Snapshot> stability) {
+        Optional<CausalStability.Snapshot> stability)
+        implements Serializable {
 
     private static final WireFormat<Map<ReplicaId, VersionVector>> MEMBERS =
             Formats.byReplica("versions", WireFormat.versionVector());
@@ -144,5 +152,9 @@ public record Saved<O>(
                 throw new IllegalArgumentException("encodedBytes must not be negative: " + encodedBytes);
             }
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

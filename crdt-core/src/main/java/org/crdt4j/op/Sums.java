@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +14,9 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.Halving;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * The total of each replica's operations: the state of operation-based counters. Immutable.
@@ -19,7 +24,10 @@ import org.crdt4j.internal.Halving;
  * <p>The operations of a replica take effect in their order, so its total is determined by the number of its latest one. If there are two
  * totals of a replica, the later one contains the other.
  */
-public final class Sums implements Delta<Sums> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class Sums implements Delta<Sums>, Serializable {
 
     private static final Sums NONE = new Sums(Map.of());
     private static final WireFormat<Part> PART =
@@ -165,5 +173,9 @@ public final class Sums implements Delta<Sums> {
     @Override
     public String toString() {
         return new TreeMap<>(parts).toString();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.register;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +19,10 @@ import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +45,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Johnson, Thomas, "The maintenance of duplicate databases", RFC 677, 1975; Kulkarni et al., "Logical Physical Clocks", 2014.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V>>, RegisterChange<V>>
-        implements Mergeable<LastWriterWinsRegister<V>> {
+        implements Mergeable<LastWriterWinsRegister<V>>, SerializableObject {
 
     /* Losing writes are only dropped by local writes, which supersede what they saw. Dropping them inside the join would not be
      * associative: with a at 10, b at 5 and a removal of a, the result would depend on whether a was joined with b before its removal.
@@ -162,5 +169,9 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
     @Override
     public String toString() {
         return "LastWriterWinsRegister" + value().stream().toList();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.register;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Optional;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Lattice;
@@ -8,7 +9,11 @@ import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A register that keeps the least value (min-register): a best price, a first arrival, the oldest version that must be supported.
@@ -28,8 +33,11 @@ import org.crdt4j.crdt.ValueChange;
  *
  * @param <V> the values; they must be immutable
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class MinRegister<V extends Comparable<? super V>> extends ExtremeRegister<V>
-        implements Mergeable<MinRegister<V>> {
+        implements Mergeable<MinRegister<V>>, SerializableObject {
 
     /* The minimum is the join of a total order, so the state is only the value. */
 
@@ -61,5 +69,9 @@ public final class MinRegister<V extends Comparable<? super V>> extends ExtremeR
     @Override
     public CrdtType<MinRegister<V>, ?, ?> crdtType() {
         return MinRegister.<V>type();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

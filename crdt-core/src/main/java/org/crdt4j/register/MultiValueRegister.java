@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.register;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -18,8 +19,12 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +43,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChange<Set<V>>>
-        implements Mergeable<MultiValueRegister<V>> {
+        implements Mergeable<MultiValueRegister<V>>, SerializableObject {
 
     private static final CausalType<MultiValueRegister<Object>, DotFun<Object>, ValueChange<Set<Object>>> TYPE =
             new CausalType<>(
@@ -136,5 +143,9 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
     @Override
     public @Nullable ValueChange<Set<V>> change(DotFun<V> before, DotFun<V> after) {
         return ValueChange.between(values(before), values(after));
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

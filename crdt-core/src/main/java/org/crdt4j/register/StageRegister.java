@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.register;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.Mergeable;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +29,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Baquero, Almeida, Cunha, Ferreira, "Composition in State-based Replicated Data Types", 2017.
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class StageRegister extends LatticeCrdt<LatticeValue<String>, ValueChange<String>>
-        implements Mergeable<StageRegister> {
+        implements Mergeable<StageRegister>, SerializableObject {
 
     /* The state is an element of a finite join-semilattice, whose joins Stages has computed and checked. Stages are sent by name: a number
      * would mean another stage at a replica that knows more of them. */
@@ -119,5 +127,9 @@ public final class StageRegister extends LatticeCrdt<LatticeValue<String>, Value
         if (!stages.names().contains(value())) {
             throw new IllegalStateException("'" + value() + "' is not one of the stages " + stages);
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

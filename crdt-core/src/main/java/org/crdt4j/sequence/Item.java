@@ -62,7 +62,9 @@ public record Item<E>(Stamped<E> value, Stamped<Position> place) implements Time
         return new ItemReissue<>(at, edit).of(delta);
     }
 
-    static <E> WireFormat<Item<E>> format() {
+    /** Returns the format. */
+    @InternalApi
+    public static <E> WireFormat<Item<E>> format() {
         WireFormat<E> values = WireFormat.value();
         WireFormat<Position> places = Position.format();
         return new WireFormat<>() {

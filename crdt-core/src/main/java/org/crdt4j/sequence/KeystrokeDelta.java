@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /** The delta of an insert that continues the element with the preceding number, as most keystrokes do. */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 final class KeystrokeDelta extends Causal<SequenceStore> {
 
     private final Content content;
@@ -44,5 +51,9 @@ final class KeystrokeDelta extends Causal<SequenceStore> {
         Order order = store.order();
         return order.insertNext(order.authors().find(origin, first), units)
                 && (last == first ? seen.add(origin, first) : seen.addInterval(origin, first, last));
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +20,11 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.ListChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +48,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the values
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Item<E>>>, ListChange<E>>
-        implements EditableList<E>, Mergeable<MovableList<E>> {
+        implements EditableList<E>, Mergeable<MovableList<E>>, SerializableObject {
 
     /* The key of an item is the event that added it, except in a KeyOrder. A write replaces all writes that its author has seen, and contains their merged
      * result. */
@@ -400,5 +408,9 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
     @Override
     public String toString() {
         return "MovableList" + value();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

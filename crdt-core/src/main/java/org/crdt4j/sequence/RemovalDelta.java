@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** The delta that removes elements with consecutive names. */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 final class RemovalDelta extends Causal<SequenceStore> {
 
     private final Content content;
@@ -54,5 +61,9 @@ final class RemovalDelta extends Causal<SequenceStore> {
         }
         order.remove(place, count);
         return true;
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +29,13 @@ import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.RichTextChange;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.internal.Tentative;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +55,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Litt, Lim, Kleppmann, van Hardenberg, "Peritext: A CRDT for Collaborative Rich Text Editing", 2022.
  */
-public final class RichText extends EditableCrdt<RichStore, RichTextChange> implements Mergeable<RichText> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class RichText extends EditableCrdt<RichStore, RichTextChange>
+        implements Mergeable<RichText>, SerializableObject {
 
     private static final CausalType<RichText, RichStore, RichTextChange> TYPE =
             new CausalType<>("rich-text", RichStore.EMPTY, RichText::new, RichStore.format());
@@ -513,5 +522,9 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> impl
     @Override
     public String toString() {
         return text();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

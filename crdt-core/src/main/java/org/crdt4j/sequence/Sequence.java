@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,6 +14,10 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.ListChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A list that several replicas can edit concurrently (sequence CRDT, replicated list).
@@ -26,7 +31,11 @@ import org.crdt4j.crdt.ReplicaContext;
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
-public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements EditableList<E>, Mergeable<Sequence<E>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class Sequence<E> extends OrderedCrdt<ListChange<E>>
+        implements EditableList<E>, Mergeable<Sequence<E>>, SerializableObject {
 
     private static final CausalType<Sequence<Object>, SequenceStore, ListChange<Object>> TYPE = new CausalType<>(
             "sequence",
@@ -174,5 +183,9 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
         return new ListChange<>(splices.stream()
                 .map(splice -> new ListChange.Splice<E>(splice.index(), splice.removed(), elements(splice.inserted())))
                 .toList());
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

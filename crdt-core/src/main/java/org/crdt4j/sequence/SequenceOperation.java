@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -12,6 +14,9 @@ import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,12 +149,14 @@ public sealed interface SequenceOperation {
      * @param after the element after them, null if the side does not need it
      * @param nearest the nearest left child of {@code after} if it has the same author, otherwise null
      */
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
     record Insert(
             Object inserted,
             Side side,
             @Nullable Dot before,
             @Nullable Dot after,
-            @Nullable Dot nearest) implements SequenceOperation {
+            @Nullable Dot nearest) implements SequenceOperation, Serializable {
 
         /** Refuses null where a value is required. */
         public Insert {
@@ -198,6 +205,10 @@ public sealed interface SequenceOperation {
             CausalContext names = CausalContext.ofInterval(author, first, first + count - 1);
             return new Causal<>(SequenceStore.of(content, span), names.join(CausalContext.of(dot)));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     private static Causal<SequenceStore> nothing(Content content, Dot dot) {
@@ -205,7 +216,10 @@ public sealed interface SequenceOperation {
     }
 
     /** Removes elements. */
-    record Remove(CausalContext names) implements SequenceOperation, Reissuable.Operation<SequenceOperation> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    record Remove(CausalContext names)
+            implements SequenceOperation, Reissuable.Operation<SequenceOperation>, Serializable {
 
         /** Refuses null where a value is required. */
         public Remove {
@@ -232,6 +246,10 @@ public sealed interface SequenceOperation {
             Elements removed = Elements.ofRemoved(Content.TEXT, names);
             return new Causal<>(SequenceStore.of(removed, Content.TEXT, true), CausalContext.of(dot));
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
     }
 
     /**
@@ -240,7 +258,10 @@ public sealed interface SequenceOperation {
      *
      * @param observed the context of the source, which causal delivery guarantees at each receiver
      */
-    record Clear(CausalContext observed) implements SequenceOperation, Reissuable.Operation<SequenceOperation> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    record Clear(CausalContext observed)
+            implements SequenceOperation, Reissuable.Operation<SequenceOperation>, Serializable {
 
         /** Refuses null where a value is required. */
         public Clear {
@@ -256,6 +277,10 @@ public sealed interface SequenceOperation {
         @Override
         public Causal<SequenceStore> delta(Dot dot, long inserted) {
             return new Causal<>(SequenceStore.empty(Content.TEXT), observed.join(CausalContext.of(dot)));
+        }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
         }
     }
 }

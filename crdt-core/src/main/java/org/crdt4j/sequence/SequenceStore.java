@@ -100,6 +100,18 @@ public final class SequenceStore implements DotStore<SequenceStore>, Reissuable<
         return of(new Elements(content), content, false);
     }
 
+    /** Returns whether the elements are characters. */
+    @InternalApi
+    public boolean isText() {
+        return content != Content.VALUES;
+    }
+
+    /** Returns the hidden classes of the deltas of a keystroke and of a removal, which Kryo has to register. */
+    @InternalApi
+    public static List<Class<?>> deltaClasses() {
+        return List.of(KeystrokeDelta.class, RemovalDelta.class);
+    }
+
     static SequenceStore of(Elements elements, Content content, boolean partial) {
         return new SequenceStore(content, elements, null, partial, null);
     }

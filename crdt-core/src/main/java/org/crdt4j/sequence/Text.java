@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.List;
 import java.util.Objects;
 import org.crdt4j.causality.ReplicaId;
@@ -9,7 +10,11 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.TextChange;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A text that several replicas can edit concurrently (sequence CRDT, replicated string).
@@ -34,7 +39,10 @@ import org.crdt4j.crdt.TextChange;
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
-public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Text> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Text>, SerializableObject {
 
     private static final CausalType<Text, SequenceStore, TextChange> TYPE = new CausalType<>(
             "text",
@@ -290,5 +298,9 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
                 .map(splice ->
                         new TextChange.Splice(splice.index(), splice.removed(), new String((char[]) splice.inserted())))
                 .toList());
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

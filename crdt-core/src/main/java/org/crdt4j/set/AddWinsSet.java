@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -23,10 +24,14 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.LiveSet;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,9 +59,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Bieniusa et al., "An Optimized Conflict-free Replicated Set", 2012; Almeida, Shoker, Baquero, "Delta State Replicated Data Types",
  * 2018.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<AddWinsSet<E>> {
+        implements ReadableSet<E>, Mergeable<AddWinsSet<E>>, SerializableObject {
 
     /* An element is in the set as long as it has a dot. An add replaces its dots with a new one, so there is usually one dot; an element
      * that was added concurrently has one for each add that is not superseded. */
@@ -275,5 +282,9 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
     public void forEachChangedDot(
             DotMap<E, DotSet> before, DotMap<E, DotSet> after, DotConsumer gone, DotConsumer added) {
         before.forEachChangedDot(after, DotSet::forEachDot, gone, added);
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

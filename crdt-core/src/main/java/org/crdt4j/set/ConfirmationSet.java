@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,13 @@ import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +49,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <P> the participants
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class ConfirmationSet<P>
         extends LatticeCrdt<LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>>, ValueChange<Confirmation<P>>>
-        implements Mergeable<ConfirmationSet<P>> {
+        implements Mergeable<ConfirmationSet<P>>, SerializableObject {
 
     /* The state is a map from each sealed set of participants to the least number required of them, and the union of the confirmations. As
      * either grows, "some seal is satisfied" can only become true, which makes it safe to act on the result. */
@@ -215,5 +223,9 @@ public final class ConfirmationSet<P>
                 throw new IllegalStateException(required + " of " + participants + " cannot be required");
             }
         });
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -15,10 +17,16 @@ import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.Halving;
 import org.crdt4j.internal.LiveSet;
 import org.crdt4j.internal.Sets;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** A set of elements without dots: the delta and the state of sets that only grow. Immutable; joined by union. */
-public final class Elements<E> implements Delta<Elements<E>>, Reissuable.SelfContained {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class Elements<E> implements Delta<Elements<E>>, Reissuable.SelfContained, Serializable {
 
     private static final Elements<Object> NONE = new Elements<>(Set.of());
 
@@ -137,5 +145,9 @@ public final class Elements<E> implements Delta<Elements<E>>, Reissuable.SelfCon
     @Override
     public String toString() {
         return all.toString();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

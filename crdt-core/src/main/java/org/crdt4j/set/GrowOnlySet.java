@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Objects;
@@ -12,7 +13,11 @@ import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A set that only grows (G-set).
@@ -32,9 +37,11 @@ import org.crdt4j.crdt.SetChange;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<GrowOnlySet<E>> {
+        implements ReadableSet<E>, Mergeable<GrowOnlySet<E>>, SerializableObject {
 
     private static final LatticeType<GrowOnlySet<Object>, Elements<Object>, SetChange<Object>> TYPE =
             new LatticeType<>("grow-only-set", Elements.none(), GrowOnlySet::new, Elements.format());
@@ -157,5 +164,9 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
     @Override
     public String toString() {
         return "GrowOnlySet" + live.now();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

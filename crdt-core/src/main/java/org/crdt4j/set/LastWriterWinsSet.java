@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -21,11 +22,15 @@ import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.LastWriterWinsCrdt;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.LiveSet;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +55,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<LastWriterWinsSet<E>> {
+        implements ReadableSet<E>, Mergeable<LastWriterWinsSet<E>>, SerializableObject {
 
     /* An element holds the concurrent writes that are not superseded: TRUE for an add, null for a remove. The join keeps all of them,
      * because dropping the losers would not be associative. */
@@ -240,5 +247,9 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
             HybridTimestamp time = in.readTimestamp();
             return new Stamped<>(time, in.readFlag() ? Boolean.TRUE : null);
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -23,9 +24,13 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.LiveSet;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +56,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011; Almeida,
  * Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<RemoveWinsSet<E>> {
+        implements ReadableSet<E>, Mergeable<RemoveWinsSet<E>>, SerializableObject {
 
     /* An element holds its latest events, see RemoveWins; each add and each remove has a dot. size is the number of present elements, or -1
      * until size() is called.
@@ -336,5 +343,9 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         if (size >= 0 && size != counted) {
             throw new IllegalStateException("size is " + size + ", but " + counted + " elements are in");
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -15,9 +17,13 @@ import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A set in which a removed element can never be added again (2P-set).
@@ -41,9 +47,11 @@ import org.crdt4j.crdt.WireInput;
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011. There, only a
  * present element can be removed; here, a remove need not wait for its add.
  */
-@SuppressWarnings("InvalidInlineTag") // Error Prone lacks the index tag
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<TwoPhaseSet<E>> {
+        implements ReadableSet<E>, Mergeable<TwoPhaseSet<E>>, SerializableObject {
 
     /* The phases of an element (absent, present, removed) form a chain, and the join is the later one. An element is in at most one of the
      * two sets: a removed element need not be recorded as added too. */
@@ -218,7 +226,10 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     }
 
     /** Elements by phase: the set's delta and state. Immutable. */
-    public static final class Phases<E> implements Delta<Phases<E>>, Reissuable.SelfContained {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    @SuppressWarnings("serial") // the serial form is written, and no field
+    public static final class Phases<E> implements Delta<Phases<E>>, Reissuable.SelfContained, Serializable {
 
         private static final Phases<Object> NONE = new Phases<>(Elements.none(), Elements.none());
 
@@ -316,5 +327,13 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         public String toString() {
             return "present " + present + ", removed " + removed;
         }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
+        }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

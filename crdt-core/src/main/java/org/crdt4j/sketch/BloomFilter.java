@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sketch;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -9,7 +10,11 @@ import java.util.regex.Pattern;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.Mergeable;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * A set that can tell whether an element was possibly added (Bloom filter): addresses seen before, keys worth looking up in a store.
@@ -28,7 +33,10 @@ import org.crdt4j.crdt.ValueChange;
  * Building a Better Bloom Filter", 2006; Swamidass, Baldi, "Mathematical Correction for Fingerprint Similarity Measures to Improve Chemical
  * Retrieval", 2007, for the number of elements.
  */
-public final class BloomFilter extends Sketch implements Mergeable<BloomFilter> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class BloomFilter extends Sketch implements Mergeable<BloomFilter>, SerializableObject {
 
     /* The state is a set of bits, and the join is their union. */
 
@@ -169,5 +177,9 @@ public final class BloomFilter extends Sketch implements Mergeable<BloomFilter> 
     @Override
     Sketch emptyCopy() {
         return new BloomFilter((BloomShape) shape());
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

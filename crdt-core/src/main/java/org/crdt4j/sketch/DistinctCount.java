@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sketch;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.Mergeable;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * An estimate of the number of different elements that were added (distinct count, HyperLogLog, UltraLogLog): visitors, addresses, articles
@@ -27,7 +32,10 @@ import org.crdt4j.crdt.ValueChange;
  * <p>Flajolet, Fusy, Gandouet, Meunier, "HyperLogLog", 2007; Ertl, "UltraLogLog: A Practical and More Space-Efficient Alternative to
  * HyperLogLog for Approximate Distinct Counting", 2024.
  */
-public final class DistinctCount extends Sketch implements Mergeable<DistinctCount> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class DistinctCount extends Sketch implements Mergeable<DistinctCount>, SerializableObject {
 
     /* A register holds the greatest value of the elements assigned to it, and two bits for the two values below it. Both only grow, and the
      * join combines each register. An element always has the same value, so it does not count twice. */
@@ -125,5 +133,9 @@ public final class DistinctCount extends Sketch implements Mergeable<DistinctCou
     @Override
     Sketch emptyCopy() {
         return new DistinctCount((LogLogShape) shape());
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,19 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sketch;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** The marks of the elements in a sketch: its delta and its state. Immutable; joined by union. It does not contain the elements. */
-public final class Marks implements Delta<Marks>, Reissuable.SelfContained {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class Marks implements Delta<Marks>, Reissuable.SelfContained, Serializable {
 
     /* A few different marks are kept individually, ascending; more than the shape's limit are kept as registers, from which the marks
      * cannot be recovered. Registers are a function of the set of marks that maps unions to joins, and the form depends only on that set.
@@ -46,6 +55,12 @@ public final class Marks implements Delta<Marks>, Reissuable.SelfContained {
 
     static Marks none(Shape shape) {
         return new Marks(shape, NO_MARKS, null);
+    }
+
+    /** Returns the name of the type of sketches that these marks belong to. */
+    @InternalApi
+    public String typeName() {
+        return shape.typeName();
     }
 
     /** Returns marks given in any order; there must not be more different ones than the limit. */
@@ -209,5 +224,9 @@ public final class Marks implements Delta<Marks>, Reissuable.SelfContained {
             }
             return new Marks(shape, few, null);
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

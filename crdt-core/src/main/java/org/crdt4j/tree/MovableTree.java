@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,9 +18,13 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.crdt4j.tree.Branch.Node;
 import org.crdt4j.tree.TreeOperation.Move;
 import org.crdt4j.tree.TreeOperation.Remove;
@@ -55,8 +62,11 @@ import org.jspecify.annotations.Nullable;
  * @param <N> the ids of the nodes
  * @param <V> the names of the nodes
  */
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
 public final class MovableTree<N, V> extends ReadableTree<N, V>
-        implements OpCrdt<TreeOperation<N, V>, TreeState<N, V>, TreeChange<N, V>> {
+        implements OpCrdt<TreeOperation<N, V>, TreeState<N, V>, TreeChange<N, V>>, SerializableObject {
 
     /* The value depends only on the set of operations: those of the log in their order, applied by Forest. So effects commute, and the join
      * of two states is the union of their operations.
@@ -115,6 +125,20 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
         List<TreeNode<N, V>> nodes = new ArrayList<>();
         walk(nodes::add);
         return Collections.unmodifiableList(nodes);
+    }
+
+    @InternalApi
+    @Override
+    public Object jsonValue() {
+        List<Object> nodes = new ArrayList<>();
+        for (TreeNode<N, V> node : value()) {
+            Map<String, @Nullable Object> plain = new LinkedHashMap<>();
+            plain.put("id", node.id());
+            plain.put("parent", node.parent().orElse(null));
+            plain.put("name", node.name().orElse(null));
+            nodes.add(plain);
+        }
+        return nodes;
     }
 
     /**
@@ -398,5 +422,9 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     @Override
     public String toString() {
         return "MovableTree" + value();
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,6 +13,9 @@ import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
  * An operation of a {@link MovableTree} on one node, prepared by the tree's own methods.
@@ -67,13 +72,19 @@ public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOpe
      * @param parent its new parent; empty for the top
      * @param name its new name; empty to keep the current one
      */
-    record Move<N, V>(N node, Optional<N> parent, Optional<V> name) implements TreeOperation<N, V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    record Move<N, V>(N node, Optional<N> parent, Optional<V> name) implements TreeOperation<N, V>, Serializable {
 
         /** Refuses null. */
         public Move {
             Objects.requireNonNull(node, "node");
             Objects.requireNonNull(parent, "parent");
             Objects.requireNonNull(name, "name");
+        }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
         }
     }
 
@@ -85,12 +96,18 @@ public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOpe
      * @param node the node
      * @param name its new name
      */
-    record Rename<N, V>(N node, V name) implements TreeOperation<N, V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    record Rename<N, V>(N node, V name) implements TreeOperation<N, V>, Serializable {
 
         /** Refuses null. */
         public Rename {
             Objects.requireNonNull(node, "node");
             Objects.requireNonNull(name, "name");
+        }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
         }
     }
 
@@ -100,11 +117,17 @@ public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOpe
      * @param <N> the ids of the nodes
      * @param <V> the names of the nodes
      */
-    record Remove<N, V>(N node) implements TreeOperation<N, V> {
+    @DefaultSerializer(CrdtSerializer.class)
+    @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+    record Remove<N, V>(N node) implements TreeOperation<N, V>, Serializable {
 
         /** Refuses null. */
         public Remove {
             Objects.requireNonNull(node, "node");
+        }
+
+        private Object writeReplace() {
+            return SerialForm.of(this);
         }
     }
 

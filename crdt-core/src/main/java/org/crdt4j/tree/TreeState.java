@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +20,9 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.StaleReplicaException;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  * @param <N> the ids of the nodes
  * @param <V> the names of the nodes
  */
-public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // the serial form is written, and no field
+public final class TreeState<N, V> implements Delta<TreeState<N, V>>, Serializable {
 
     /* The join is the union of the operations. Operations that one side has truncated are represented by its tree. So the join takes the
      * side that was truncated later, and leaves out the other side's operations up to that point. This is correct if the tree contains
@@ -320,5 +328,9 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
             }
             return log;
         }
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
     }
 }

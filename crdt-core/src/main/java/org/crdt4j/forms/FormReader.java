@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.forms;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.internal.Collisions;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what a {@link FormWriter} has written. */
+final class FormReader implements WireInput {
+
+    private final WireInput in;
+    private final Iterator<Object> ofApplication;
+    private int depth;
+
+    FormReader(WireInput in, Iterator<Object> ofApplication) {
+        this.in = in;
+        this.ofApplication = ofApplication;
+    }
+
+    @Override
+    public Object readValue() {
+        Object value = readNullable();
+        if (value == null) {
+            throw WireInput.corrupt("null in place of a value");
+        }
+        return value;
+    }
+
+    private @Nullable Object readNullable() {
+        int kind = Math.toIntExact(in.readCount());
+        if (kind == FormWriter.SCALAR) {
+            return in.readValue();
+        } else if (kind == FormWriter.NULL) {
+            return null;
+        }
+        FormWriter.checkDepth(++depth);
+        Object value = switch (kind) {
+            case FormWriter.OF_APPLICATION -> ofApplication.next();
+            case FormWriter.OPTIONAL -> Optional.ofNullable(readNullable());
+            case FormWriter.LIST -> Collections.unmodifiableList(readAll());
+            case FormWriter.SET -> Collections.unmodifiableSet(new LinkedHashSet<>(readKeys()));
+            case FormWriter.MAP -> readMap();
+            default -> FormTable.format(kind - FormWriter.FIRST_OF_TABLE).read(this);
+        };
+        depth--;
+        return value;
+    }
+
+    private List<@Nullable Object> readAll() {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (int left = in.readSize(); left > 0; left--) {
+            values.add(readNullable());
+        }
+        return values;
+    }
+
+    private List<@Nullable Object> readKeys() {
+        List<@Nullable Object> keys = readAll();
+        Collisions.check(keys);
+        return keys;
+    }
+
+    private Object readMap() {
+        Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
+        readKeys().forEach(key -> map.put(key, readNullable()));
+        return Collections.unmodifiableMap(map);
+    }
+
+    @Override
+    public Object readKey() {
+        return readValue();
+    }
+
+    @Override
+    public long readCount() {
+        return in.readCount();
+    }
+
+    @Override
+    public int readSize() {
+        return in.readSize();
+    }
+
+    @Override
+    public long readSigned() {
+        return in.readSigned();
+    }
+
+    @Override
+    public ReplicaId readReplica() {
+        return in.readReplica();
+    }
+
+    @Override
+    public <T> T readDot(DotReader<T> reader) {
+        return in.readDot(reader);
+    }
+
+    @Override
+    public HybridTimestamp readTimestamp() {
+        return in.readTimestamp();
+    }
+
+    @Override
+    public byte[] readBytes() {
+        return in.readBytes();
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.serial;
+
+import com.esotericsoftware.kryo.kryo5.Kryo;
+import com.esotericsoftware.kryo.kryo5.Registration;
+import com.esotericsoftware.kryo.kryo5.Serializer;
+import com.esotericsoftware.kryo.kryo5.io.Input;
+import com.esotericsoftware.kryo.kryo5.io.Output;
+import java.util.Optional;
+
+/**
+ * The same as {@link CrdtSerializer}, for the Kryo in the package {@code com.esotericsoftware.kryo.kryo5}.
+ */
+@SuppressWarnings("exports") // an application that uses this class requires Kryo itself
+public final class VersionedCrdtSerializer extends Serializer<Object> {
+
+    /** Creates a serializer. */
+    public VersionedCrdtSerializer() {}
+
+    /** Registers the classes of this library, with ids from 16,000 to 16,255 that are the same in every release. */
+    public static void register(Kryo kryo) {
+        register(kryo, SerialForm.FIRST_KRYO_ID);
+    }
+
+    /**
+     * Registers the classes of this library with other ids.
+     *
+     * @param firstId the first of 256 ids that the application leaves free
+     * @throws IllegalArgumentException if another class has an id that is needed; nothing is registered then
+     */
+    public static void register(Kryo kryo, int firstId) {
+        VersionedCrdtSerializer serializer = new VersionedCrdtSerializer();
+        SerialForm.register(
+                firstId,
+                id -> Optional.ofNullable(kryo.getRegistration(id)).map(Registration::getType),
+                (type, id) -> kryo.register(type, serializer, id));
+    }
+
+    @Override
+    public void write(Kryo kryo, Output output, Object instance) {
+        SerialForm form = SerialForm.of(instance);
+        output.writeShort(SerialForm.KRYO_MARK);
+        output.writeVarInt(form.message.length, true);
+        output.writeVarInt(form.values.length, true);
+        output.writeBytes(form.message);
+        for (Object value : form.values) {
+            kryo.writeClassAndObject(output, value);
+        }
+    }
+
+    @Override
+    public Object read(Kryo kryo, Input input, Class<?> type) {
+        return SerialForm.read(
+                type,
+                input.readShort(),
+                () -> input.readVarInt(true),
+                input::readBytes,
+                () -> kryo.readClassAndObject(input));
+    }
+
+    @Override
+    public Object copy(Kryo kryo, Object original) {
+        return SerialForm.copy(original, kryo::copy);
+    }
+}

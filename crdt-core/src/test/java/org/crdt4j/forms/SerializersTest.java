@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.forms;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.io.Input;
+import com.esotericsoftware.kryo.io.Output;
+import java.io.File;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Limits;
+import org.crdt4j.counter.PnCounter;
+import org.crdt4j.crdt.CausalType;
+import org.crdt4j.document.Document;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.map.ObservedRemoveMap;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.sequence.Text;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.set.AddWinsSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Objects, states, deltas and operations of every built-in type survive the serializers of an application. */
+class SerializersTest {
+
+    @TempDir
+    Path folder;
+
+    /* The jars that are left out select Kryo 5, the Kryo 4 of Spark, or neither. */
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({
+        "kryo-shaded.*, 2, kryo kryo-registered",
+        "kryo-5.*, 3, kryo kryo-registered",
+        "(kryo|jackson)-.*, 4, java versioned versioned-registered"
+    })
+    void everyType_reachesAnotherProcess(String leftOut, String seed, String hosts) throws Exception {
+        List<String> jars =
+                new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+        assertTrue(jars.removeIf(jar -> new File(jar).getName().matches(leftOut)));
+        for (String step : List.of("write", "check")) {
+            List<String> command = new ArrayList<>(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-XX:TieredStopAtLevel=1",
+                    "-Xmx256m",
+                    "-cp",
+                    String.join(File.pathSeparator, jars),
+                    SampleFiles.class.getName(),
+                    step,
+                    folder.toString(),
+                    seed));
+            command.addAll(List.of(hosts.split(" ")));
+            Path log = folder.resolve("log");
+            Process process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            try {
+                assertTrue(process.waitFor(5, TimeUnit.MINUTES));
+                assertEquals(0, process.exitValue(), Files.readString(log));
+            } finally {
+                process.destroyForcibly();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"java", "kryo", "kryo-registered"})
+    void recordedForms_areRead(String host) throws IOException {
+        SampleFiles.check(Path.of("src/test/resources/serial-forms/0.6.0", host + ".gz"), Host.named(host), 1);
+    }
+
+    @Test
+    void valuesOfTheApplication_keepTheirClasses_andAreCopied() {
+        var lists = new LastWriterWinsRegister<ArrayList<String>>();
+        lists.assign(new ArrayList<>(List.of("tea")));
+        Kryo kryo = new Kryo();
+        kryo.setRegistrationRequired(false);
+        ArrayList<String> copied = kryo.copy(lists).value().orElseThrow();
+        assertEquals(List.of("tea"), copied);
+        assertNotSame(lists.value().orElseThrow(), copied);
+    }
+
+    @Test
+    void collectionsOfTheLibrary_needNoRegistration() {
+        var document = new Document();
+        document.write(new PlainTypes.Order(
+                "a", new ArrayList<>(List.of(1)), Set.of("x"), Map.of("k", List.of(2)), BigDecimal.ONE));
+        Kryo kryo = new Kryo();
+        CrdtSerializer.register(kryo);
+        assertEquals(document, kryo.copy(document));
+        assertEquals(
+                document,
+                kryo.copy(
+                        Codec.standard().load(Document.type(), Codec.standard().save(document))));
+    }
+
+    @Test
+    void badInput_isRefused() {
+        Kryo kryo = new Kryo();
+        kryo.register(Product.class, 16_003);
+        assertThrows(IllegalArgumentException.class, () -> CrdtSerializer.register(kryo));
+        CrdtSerializer.register(kryo, 500);
+        Output out = new Output(256, -1);
+        kryo.writeObject(out, new PnCounter());
+        assertThrows(IncompatibleTypeException.class, () -> kryo.readObject(new Input(out.toBytes()), Text.class));
+        assertThrows(CorruptDataException.class, () -> kryo.readObject(new Input(new byte[20]), PnCounter.class));
+
+        var large = new AddWinsSet<String>();
+        large.add("x".repeat(Limits.defaults().maxValueBytes() + 1));
+        assertThrows(LimitExceededException.class, () -> kryo.writeObject(out, large));
+    }
+
+    @Test
+    void mapOfAnOwnType_isRefused_butItsStateIsWritten() {
+        var flags = EnableWinsFlag.type();
+        var own = new CausalType<>("own", flags.bottomStore(), flags::over, flags.storeFormat());
+        var map = ObservedRemoveMap.create(String.class, own);
+        map.update("light", EnableWinsFlag::enable);
+        Host host = Host.named("java");
+        assertThrows(IllegalArgumentException.class, () -> host.write().apply(map));
+        assertEquals(map.state(), host.copy().apply(map.state()));
+    }
+}
