@@ -7,10 +7,12 @@ import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.LatticeValue;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ValueChange;
 
 /** A type that is not part of the library: the highest score ever reached. Of concurrent raises, the higher one wins. */
-final class HighScore extends LatticeCrdt<LatticeValue<Optional<Long>>, ValueChange<Optional<Long>>> {
+final class HighScore extends LatticeCrdt<LatticeValue<Optional<Long>>, ValueChange<Optional<Long>>>
+        implements Mergeable<HighScore> {
 
     private static final Lattice<Optional<Long>> LATTICE = Lattice.maxOf();
     private static final LatticeValue<Optional<Long>> NOTHING = new LatticeValue<>(LATTICE.bottom(), LATTICE);
@@ -20,6 +22,11 @@ final class HighScore extends LatticeCrdt<LatticeValue<Optional<Long>>, ValueCha
 
     HighScore() {
         super(NOTHING);
+    }
+
+    @Override
+    public CrdtType<HighScore, ?, ?> crdtType() {
+        return TYPE;
     }
 
     LatticeValue<Optional<Long>> raise(long points) {

@@ -46,12 +46,10 @@ final class OwnTypeTest {
 
     @Test
     void highScore_costsWhatItChanges() {
-        // snippet: own-costs
         CostLaws.of(HighScore.TYPE, (score, n) -> score.raise(2L * n)) // adds element n
                 .change("a lower score", (score, n) -> score.raise(n)) // also overwrites, removals
                 .query("value", HighScore::value) // must be cheap after a change
                 .check();
-        // end
     }
 
     @Test

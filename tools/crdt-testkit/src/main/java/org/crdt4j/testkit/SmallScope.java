@@ -232,7 +232,11 @@ public final class SmallScope<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
             object.checkInvariants();
             Object expected = values.computeIfAbsent(
                     member.sight().copy(), sight -> subject.specified(new History<>(events, sight)));
-            expect("the value matches the specification after receiving " + indexes(known), expected, object.value());
+            expect(
+                    "the value matches the specification after receiving " + indexes(known)
+                            + subject.adviceOnCarrying(),
+                    expected,
+                    object.value());
             D state = object.state();
             D before = states.putIfAbsent(known, state);
             if (before != null && !before.equals(state)) {

@@ -47,7 +47,8 @@ public final class SpecificationLaws<T extends Crdt<D, C>, D extends Delta<D>, C
             if (!expected.get(index).equals(actual)) {
                 throw new LawViolation(
                         "SpecificationLaws",
-                        "the value of " + member + " follows from " + run.history(member),
+                        "the value of " + member + " follows from " + run.history(member)
+                                + run.subject().adviceOnCarrying(),
                         expected.get(index),
                         actual);
             }

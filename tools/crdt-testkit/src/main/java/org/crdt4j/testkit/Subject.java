@@ -25,7 +25,7 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     private final BiFunction<RandomGenerator, T, O> generator;
     private final BiFunction<T, O, D> mutator;
     private final Specification<O> specification;
-    private final BiPredicate<Event<O>, Event<O>> carried;
+    private final @Nullable BiPredicate<Event<O>, Event<O>> carried;
     private final @Nullable BiFunction<Object, C, Object> reported;
     private final boolean hearing;
     private final boolean compacting;
@@ -36,7 +36,7 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
             BiFunction<RandomGenerator, T, O> generator,
             BiFunction<T, O, D> mutator,
             Specification<O> specification,
-            BiPredicate<Event<O>, Event<O>> carried,
+            @Nullable BiPredicate<Event<O>, Event<O>> carried,
             @Nullable BiFunction<Object, C, Object> reported,
             boolean hearing,
             boolean compacting,
@@ -45,7 +45,7 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         this.generator = Objects.requireNonNull(generator, "generator");
         this.mutator = Objects.requireNonNull(mutator, "mutator");
         this.specification = Objects.requireNonNull(specification, "specification");
-        this.carried = Objects.requireNonNull(carried, "carried");
+        this.carried = carried;
         this.reported = reported;
         this.hearing = hearing;
         this.compacting = compacting;
@@ -68,16 +68,7 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
             BiFunction<RandomGenerator, T, O> generator,
             BiFunction<T, O, D> mutator,
             Specification<O> specification) {
-        return new Subject<>(
-                type,
-                generator,
-                mutator,
-                specification,
-                (event, earlier) -> false,
-                null,
-                false,
-                true,
-                Codec.standard());
+        return new Subject<>(type, generator, mutator, specification, null, null, false, true, Codec.standard());
     }
 
     /**
@@ -87,6 +78,7 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
      * @return a subject with this rule
      */
     public Subject<T, D, C, O> carrying(BiPredicate<Event<O>, Event<O>> rule) {
+        Objects.requireNonNull(rule, "rule");
         return new Subject<>(type, generator, mutator, specification, rule, reported, hearing, compacting, codec);
     }
 
@@ -137,7 +129,16 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     }
 
     boolean carries(Event<O> event, Event<O> earlier) {
-        return carried.test(event, earlier);
+        return carried != null && carried.test(event, earlier);
+    }
+
+    /** Returns what to append to the message about a value that differs from the specification. */
+    String adviceOnCarrying() {
+        return carried != null
+                ? ""
+                : "\n  If a delta also contains earlier operations, as the running total of a counter does,"
+                        + " declare that with Subject.carrying((event, earlier) -> event.origin().equals(earlier.origin()))."
+                        + " If increments and decrements have separate totals, compare their signs too.";
     }
 
     /**
