@@ -278,7 +278,7 @@ final class HouseRulesTest {
     @ArchTest
     static final ArchRule noUnseededRandomness = noClasses()
             .that()
-            .doNotHaveFullyQualifiedName(ROOT + ".causality.ReplicaId$Generator")
+            .doNotHaveFullyQualifiedName(ROOT + ".causality.ReplicaId")
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".internal.HashSeed")
             .should()

@@ -42,7 +42,7 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
 
     /** Returns a new identity from a cryptographically secure random generator. */
     public static ReplicaId random() {
-        return of(Generator.SHARED.nextLong());
+        return of(new SecureRandom().nextLong());
     }
 
     /**
@@ -86,11 +86,6 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
     @Override
     public String toString() {
         return Long.toHexString(id) + (incarnation == 0 ? "" : "." + incarnation);
-    }
-
-    /* Creating a generator takes longer than loading a small object. */
-    private static final class Generator {
-        static final SecureRandom SHARED = new SecureRandom();
     }
 
     private Object writeReplace() {

@@ -124,6 +124,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
      * Returns whether the store is empty, including what removals leave behind.
      *
      * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
+     *     Only {@code size()} also leaves out entries whose lease has run out.
      */
     @Deprecated
     @Override

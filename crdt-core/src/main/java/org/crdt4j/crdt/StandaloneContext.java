@@ -9,6 +9,7 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.internal.SplitMix;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class StandaloneContext implements ReplicaContext {
 
     /* One clock serves the process, so of two writes in one millisecond the later one wins, also in different copies. */
     private static final HybridClock SYSTEM_CLOCK = new HybridClock(Clock.systemUTC());
+    private static final LongSupplier SYSTEM_TICKER = System::nanoTime;
 
     private final MutableCausalContext seen;
     private final HybridClock clock;
@@ -36,7 +38,7 @@ final class StandaloneContext implements ReplicaContext {
 
     /** Creates a context with the system clock, and with a random identity if none is given. */
     StandaloneContext(@Nullable ReplicaId replica) {
-        this(replica, SYSTEM_CLOCK, System::nanoTime, null);
+        this(replica, SYSTEM_CLOCK, SYSTEM_TICKER, null);
     }
 
     StandaloneContext(
@@ -63,7 +65,7 @@ final class StandaloneContext implements ReplicaContext {
     @Override
     public ReplicaId replica() {
         if (replica == null) {
-            replica = ReplicaId.random();
+            replica = Identities.next();
         }
         return replica;
     }
@@ -108,5 +110,17 @@ final class StandaloneContext implements ReplicaContext {
     @Override
     public long monotonicNanos() {
         return ticker.getAsLong();
+    }
+
+    /* A secure generator takes longer than loading a small object, so it only provides the start of a sequence. The monotonic clock
+     * separates processes that were restored from one snapshot of their memory. */
+    private static final class Identities {
+
+        private static final AtomicLong SEQUENCE =
+                new AtomicLong(ReplicaId.random().id());
+
+        static ReplicaId next() {
+            return ReplicaId.of(SplitMix.mix(SEQUENCE.addAndGet(SplitMix.GOLDEN)) + SYSTEM_TICKER.getAsLong());
+        }
     }
 }

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
 import org.crdt4j.counter.PnCounter;
@@ -140,5 +142,16 @@ class SerializersTest {
         Host host = Host.named("java");
         assertThrows(IllegalArgumentException.class, () -> host.write().apply(map));
         assertEquals(map.state(), host.copy().apply(map.state()));
+    }
+
+    @Test
+    void recordsOfTheLibrary_canBeRegisteredAsValuesOfACodec() {
+        Codec codec = Codec.builder()
+                .register(ReplicaId.class, 100)
+                .register(Dot.class, 101)
+                .build();
+        var dots = new AddWinsSet<Dot>();
+        dots.add(new Dot(ReplicaId.of(1), 2));
+        assertEquals(dots, codec.load(AddWinsSet.<Dot>type(), codec.save(dots)));
     }
 }
