@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring.snippets;
 
-// snippet: spring-record
 public record Order(String id, String item, int amount) {}
-// end

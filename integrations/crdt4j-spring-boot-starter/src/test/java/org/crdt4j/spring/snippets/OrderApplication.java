@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring.snippets;
 
-// snippet: spring-application
 import java.util.Set;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
@@ -36,4 +35,3 @@ public class OrderApplication {
         return orders.snapshot();
     }
 }
-// end
