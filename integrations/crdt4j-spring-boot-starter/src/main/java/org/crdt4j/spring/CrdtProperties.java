@@ -67,6 +67,7 @@ record CrdtProperties(
      * @param insecure Whether to allow addresses beyond this machine without a secret or TLS.
      * @param catchUpTimeout How long the start of the application waits for the data of a peer; longer while a peer is sending it. Only if there are seeds.
      * @param leave Whether the node leaves the cluster for good when the application ends. By default only without a storage.
+     * @param closeTimeout The longest time that the node takes to hand its changes over when the application ends. The timers of a customizer replace it.
      * @param retireAfter How long a member without storage must be dead before it is retired.
      * @param retireManually Whether the node retires no member by itself.
      */
@@ -83,6 +84,7 @@ record CrdtProperties(
             @DefaultValue("false") boolean insecure,
             @DefaultValue("5s") Duration catchUpTimeout,
             @Nullable Boolean leave,
+            @DefaultValue("20s") Duration closeTimeout,
             @DefaultValue("1h") Duration retireAfter,
             @DefaultValue("false") boolean retireManually) {
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.net.node.NodeTimers;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.net.transport.KeyRing;
 import org.crdt4j.net.transport.PeerAddress;
@@ -134,6 +135,7 @@ class ReplicaConfiguration {
                 .listen(listen.host(), listen.port())
                 .seeds(settings.seeds())
                 .cluster(settings.cluster())
+                .timers(NodeTimers.standard().withClose(settings.closeTimeout()))
                 .retireAfter(settings.retireAfter());
         if (settings.retireManually()) {
             builder.retireManually();
