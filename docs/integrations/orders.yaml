@@ -28,7 +28,7 @@ spec:
       labels:
         app: orders
     spec:
-      terminationGracePeriodSeconds: 55
+      terminationGracePeriodSeconds: 65
       securityContext:
         fsGroup: 1000
       containers:

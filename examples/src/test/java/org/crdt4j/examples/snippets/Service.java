@@ -13,6 +13,7 @@ public class Service {
         GossipNode node = GossipNode.builder(replica).seeds(seeds).start();
         Thread end = new Thread(() -> {
             node.leave(); // with a storage, call close() instead
+            System.out.println(node.unconfirmedAtClose() + " changes were not handed over");
             replica.close();
         });
         Runtime.getRuntime().addShutdownHook(end); // runs at SIGTERM and Ctrl-C

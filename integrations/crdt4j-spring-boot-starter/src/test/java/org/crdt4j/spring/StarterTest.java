@@ -63,6 +63,20 @@ final class StarterTest {
     }
 
     @Test
+    void closeTimeout_limitsTheWaitForAPeer() {
+        try (ConfigurableApplicationContext first = Application.start(Nothing.class)) {
+            ConfigurableApplicationContext second =
+                    Application.start(Service.class, seed(first), "crdt4j.node.close-timeout=100ms");
+            GossipNode node = second.getBean(GossipNode.class);
+            node.catchUp(1, LONG).join();
+            // The peer takes nothing during its transaction.
+            first.getBean(Replica.class).update(tx -> second.close());
+            assertEquals(1, node.unconfirmedAtClose());
+        }
+        assertThrows(RuntimeException.class, () -> Application.start(Nothing.class, "crdt4j.node.close-timeout=0s"));
+    }
+
+    @Test
     void applications_shareRecords() throws InterruptedException {
         String values = "crdt4j.values.100=" + Order.class.getName();
         try (ConfigurableApplicationContext first = Application.start(Nothing.class, values, "crdt4j.name=dublin")) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: from-pekko
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
@@ -19,4 +18,3 @@ public class WithoutActors {
         }
     }
 }
-// end
