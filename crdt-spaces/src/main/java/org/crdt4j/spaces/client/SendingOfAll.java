@@ -7,13 +7,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.threads.Waiters;
+import org.jspecify.annotations.Nullable;
 
 /** One call of {@code sendAll}. The connection's queue owns it until all its parts are done. */
 final class SendingOfAll {
+
+    private static final Duration LONGEST_TIMER = Duration.ofMinutes(10);
 
     private final Client client;
     private final Duration timeout;
@@ -114,8 +118,23 @@ final class SendingOfAll {
     private void startTimer() {
         if (!isTimed) {
             isTimed = true;
-            client.after(timeout, this::giveUp);
+            AtomicReference<@Nullable SendingOfAll> waiting = new AtomicReference<>(this);
+            var unused = result.whenComplete((done, failure) -> waiting.set(null));
+            giveUpAfter(timeout, client, waiting);
         }
+    }
+
+    /* The network cannot cancel a timer. So the timer lets go of a call that has ended, and a long timeout is made of short ones. */
+    private static void giveUpAfter(Duration left, Client client, AtomicReference<@Nullable SendingOfAll> waiting) {
+        boolean isLast = left.compareTo(LONGEST_TIMER) <= 0;
+        client.after(isLast ? left : LONGEST_TIMER, () -> {
+            SendingOfAll call = waiting.get();
+            if (call != null && isLast) {
+                call.giveUp();
+            } else if (call != null) {
+                giveUpAfter(left.minus(LONGEST_TIMER), client, waiting);
+            }
+        });
     }
 
     private void giveUp() {

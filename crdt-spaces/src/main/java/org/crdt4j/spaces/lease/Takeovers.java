@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Hex;
@@ -66,13 +67,18 @@ public final class Takeovers {
      * with unconfirmed events.
      *
      * @param own the lineage of that replica, whose own tokens need no check
+     * @param continued the event after which that replica has continued an identity, or {@link Long#MAX_VALUE}; the store may lack its mark yet
      */
-    public static boolean isLost(Store store, String space, ReadToken token, int own) {
+    public static boolean isLost(
+            Store store, String space, ReadToken token, int own, ToLongFunction<ReplicaId> continued) {
         VersionVector version = versionOf(token);
         VersionVector gaps = gapsOf(token);
         for (ReplicaId entry : gaps.origins()) {
             ReplicaId identity = ReplicaId.of(entry.id());
             if (version.get(entry) == 0 && entry.incarnation() != own) {
+                if (continued.applyAsLong(identity) < version.get(identity)) {
+                    return true;
+                }
                 long lastStored = gaps.get(entry) - 1;
                 String after = lastStored == 0 ? "" : name(identity, lastStored - 1);
                 for (Store.Mark mark : store.marks(space, prefix(identity), after, KEPT)) {

@@ -384,6 +384,17 @@ public abstract class LoadedSpace extends Cached {
         return events == null ? token : Takeovers.withLineage(token, events.identity, lastStored, events.lineage);
     }
 
+    /** Whether a token has lost events, whose numbers the replica has for other events. It may use the store. */
+    boolean isLost(ReadToken token) {
+        OwnEvents events = own;
+        return Takeovers.isLost(
+                context.store,
+                name,
+                token,
+                lineage(),
+                events == null ? origin -> Long.MAX_VALUE : events::continuedAfter);
+    }
+
     /** Records that another process has committed, before the space is read again. */
     void hinted() {
         hints.incrementAndGet();

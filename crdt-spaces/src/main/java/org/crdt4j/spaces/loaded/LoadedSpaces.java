@@ -156,7 +156,7 @@ public final class LoadedSpaces {
 
     /** Returns a future that says whether a space has got the changes of a token in time. */
     public CompletableFuture<Boolean> awaitToken(String space, ReadToken token, Duration timeout) {
-        return TokenWait.begin(this, store, threads.callbacks, space, token, timeout);
+        return TokenWait.begin(this, threads.callbacks, space, token, timeout);
     }
 
     /** Calls a listener with the name of each space that was loaded again in place of a stale copy. It must not block. */

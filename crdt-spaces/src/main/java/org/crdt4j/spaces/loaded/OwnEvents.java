@@ -40,6 +40,7 @@ final class OwnEvents {
 
     final ReplicaId identity;
     final int lineage;
+    private final long lastInherited;
 
     /* The log must be read up to the required position before events are stored. */
     @GuardedBy("this")
@@ -62,9 +63,15 @@ final class OwnEvents {
     OwnEvents(ReplicaId identity, int lineage, long lastEvent, long position, boolean isProven) {
         this.identity = identity;
         this.lineage = lineage;
+        lastInherited = lastEvent;
         read = position;
         required = isProven ? 0 : NOT_ASKED;
         takeover = isProven ? null : Takeovers.mark(identity, lastEvent, lineage);
+    }
+
+    /** Returns the event of an origin after which this copy gives out the numbers, or {@link Long#MAX_VALUE} if it gives out none. */
+    long continuedAfter(ReplicaId origin) {
+        return origin.equals(identity) ? lastInherited : Long.MAX_VALUE;
     }
 
     synchronized boolean needsHead() {

@@ -7,15 +7,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Subscription;
-import org.crdt4j.spaces.lease.Takeovers;
-import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 
 /** A wait for a token. It keeps the space loaded, and goes on if its replica is replaced. Thread-safe. */
 final class TokenWait {
 
     private final LoadedSpaces spaces;
-    private final Store store;
     private final Executor callbacks;
     private final String space;
     private final ReadToken token;
@@ -23,10 +20,8 @@ final class TokenWait {
     private final long start = System.nanoTime();
     private final CompletableFuture<Boolean> seen = new CompletableFuture<>();
 
-    private TokenWait(
-            LoadedSpaces spaces, Store store, Executor callbacks, String space, ReadToken token, Duration timeout) {
+    private TokenWait(LoadedSpaces spaces, Executor callbacks, String space, ReadToken token, Duration timeout) {
         this.spaces = spaces;
-        this.store = store;
         this.callbacks = callbacks;
         this.space = space;
         this.token = token;
@@ -34,9 +29,9 @@ final class TokenWait {
     }
 
     static CompletableFuture<Boolean> begin(
-            LoadedSpaces spaces, Store store, Executor callbacks, String space, ReadToken token, Duration timeout) {
+            LoadedSpaces spaces, Executor callbacks, String space, ReadToken token, Duration timeout) {
         Subscription pin = spaces.cache.pin(space);
-        TokenWait wait = new TokenWait(spaces, store, callbacks, space, token, timeout);
+        TokenWait wait = new TokenWait(spaces, callbacks, space, token, timeout);
         var unused = wait.seen.whenComplete((result, failure) -> pin.close());
         wait.ask();
         return wait.seen;
@@ -53,9 +48,8 @@ final class TokenWait {
     private boolean ask(LoadedSpace loaded) {
         Duration left = Duration.ofNanos(nanos - (System.nanoTime() - start));
         CompletableFuture<Boolean> here = loaded.replica().awaitAsync(token, left);
-        int lineage = loaded.lineage();
         if (here.isDone() && !here.isCompletedExceptionally()) {
-            end(here.join(), lineage);
+            end(here.join(), loaded);
             return true;
         }
         spaces.reader.request(space); // the next poll may be a second away
@@ -63,7 +57,7 @@ final class TokenWait {
         var unused = here.whenCompleteAsync(
                 (isCovered, failure) -> {
                     if (failure == null) {
-                        end(isCovered, lineage);
+                        end(isCovered, loaded);
                     } else if (!seen.isDone()) { // the replica was closed
                         ask();
                     }
@@ -73,9 +67,9 @@ final class TokenWait {
     }
 
     /* The replica has events with the numbers of the token, but they may be those of a later holder of the identity. */
-    private void end(boolean isCovered, int lineage) {
+    private void end(boolean isCovered, LoadedSpace loaded) {
         try {
-            seen.complete(isCovered && !Takeovers.isLost(store, space, token, lineage));
+            seen.complete(isCovered && !loaded.isLost(token));
         } catch (StoreException unreachable) {
             seen.complete(false);
         } catch (RuntimeException failure) {
