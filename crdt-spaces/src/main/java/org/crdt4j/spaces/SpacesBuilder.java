@@ -44,6 +44,7 @@ public final class SpacesBuilder {
     private @Nullable String user;
     private Codec codec = Codec.standard();
     private long memory = HeapBudget.defaultMemory();
+    private long largestUpload = HeapBudget.defaultLargestUpload();
     private Duration idle = Duration.ofMinutes(5);
     private Duration lease = Duration.ofSeconds(30);
     private Duration poll = Duration.ofSeconds(1);
@@ -172,6 +173,12 @@ public final class SpacesBuilder {
             throw new IllegalArgumentException("memory must be 1 or more, not " + bytes);
         }
         memory = bytes;
+        return this;
+    }
+
+    /** Sets the heap that one upload may need, for tests that cannot choose the size of the heap. */
+    SpacesBuilder largestUpload(long bytes) {
+        largestUpload = bytes;
         return this;
     }
 
@@ -338,7 +345,7 @@ public final class SpacesBuilder {
                 name,
                 server != null,
                 server != null || Secrets.hasDeviceKey(given),
-                new HeapBudget(memory),
+                new HeapBudget(memory, largestUpload),
                 idle,
                 given.isExclusive() ? DECADE : lease,
                 poll,

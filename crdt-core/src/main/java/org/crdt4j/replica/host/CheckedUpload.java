@@ -2,6 +2,7 @@
 package org.crdt4j.replica.host;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
@@ -53,13 +54,14 @@ public final class CheckedUpload {
         parts.lock().reading(() -> check(upload));
     }
 
-    static CheckedUpload of(ReplicaHost host, List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
+    static CheckedUpload of(
+            ReplicaHost host, List<byte[]> messages, Predicate<ReplicaId> mayWrite, @Nullable LongConsumer meter) {
         ReplicaState state = host.parts.state();
         return new CheckedUpload(
                 host,
                 () -> UploadCheck.pushesIn(messages, state.codec()),
                 mayWrite,
-                new UploadDeltas(state.settings()));
+                new UploadDeltas(state.settings(), meter));
     }
 
     private List<Message.AnyPush> check(Supplier<List<Message.AnyPush>> upload) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
@@ -22,6 +23,7 @@ import org.crdt4j.replica.upload.PushJoin;
 import org.crdt4j.replica.upload.UploadCheck;
 import org.crdt4j.replica.upload.UploadDeltas;
 import org.crdt4j.replica.write.ReplicaLock;
+import org.jspecify.annotations.Nullable;
 
 /** What a server does for its clients: it checks their uploads, which it does not trust, and finds what they lack. Thread-safe. */
 @InternalApi
@@ -41,7 +43,12 @@ public final class Serving {
 
     /** Decodes and checks an upload. It throws like {@link #receiveWhole}, but changes nothing. */
     public CheckedUpload check(byte[] upload, Predicate<ReplicaId> mayWrite) {
-        return CheckedUpload.of(host, List.of(upload), mayWrite);
+        return check(upload, mayWrite, null);
+    }
+
+    /** Like the other form. The meter gets about the heap of each piece as it is decoded, under the lock, and may refuse the upload. */
+    public CheckedUpload check(byte[] upload, Predicate<ReplicaId> mayWrite, @Nullable LongConsumer meter) {
+        return CheckedUpload.of(host, List.of(upload), mayWrite, meter);
     }
 
     /**
@@ -70,7 +77,7 @@ public final class Serving {
         return lock.changing(
                 () -> {
                     List<byte[]> accepted =
-                            CheckedUpload.of(host, messages, mayWrite).apply();
+                            CheckedUpload.of(host, messages, mayWrite, null).apply();
                     if (!accepted.isEmpty()) {
                         log.accept(accepted);
                     }

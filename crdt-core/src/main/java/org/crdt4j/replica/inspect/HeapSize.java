@@ -75,6 +75,10 @@ public final class HeapSize {
 
     /** Returns the bytes of a value and of all that it refers to. */
     public static long ofValue(Object value) {
+        Shape shape = SHAPES.get(value.getClass());
+        if (shape.kind == Kind.LEAF) {
+            return shape.bytes + contentOf(value);
+        }
         HeapSize size = new HeapSize();
         size.add(value);
         while (!size.open.isEmpty()) {

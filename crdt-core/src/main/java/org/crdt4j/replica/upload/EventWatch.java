@@ -4,6 +4,7 @@ package org.crdt4j.replica.upload;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -13,6 +14,8 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.replica.inspect.HeapSize;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A format that passes on which events a delta refers to, however deeply they are nested.
@@ -24,6 +27,10 @@ import org.crdt4j.crdt.WireOutput;
 public record EventWatch<D>(
         WireFormat<D> format, DotConsumer removals, Consumer<ReplicaId> origins, UnaryOperator<Dot> dots)
         implements WireFormat<D> {
+
+    /* what a type needs for an object, and for an entry or a dot, without the values */
+    private static final long HEAP_OF_A_DELTA = 400;
+    private static final long HEAP_OF_AN_ITEM = 48;
 
     /** Returns the replicas that an encoded delta names. */
     public static Set<ReplicaId> originsIn(WireFormat<?> format, byte[] delta, Codec codec) {
@@ -47,7 +54,7 @@ public record EventWatch<D>(
 
             @Override
             public D read(WireInput in) {
-                return format.read(new Watching(in, (origin, event) -> {}, origins, dots, true));
+                return format.read(new Watching(in, (origin, event) -> {}, origins, dots, true, null));
             }
         };
     }
@@ -59,7 +66,23 @@ public record EventWatch<D>(
 
     @Override
     public D read(WireInput in) {
-        return format.read(new Watching(in, removals, origins, dots, false));
+        return format.read(new Watching(in, removals, origins, dots, false, null));
+    }
+
+    /** Returns this format with a meter. The meter gets about the heap of each piece as it is decoded, and may throw. */
+    WireFormat<D> metered(LongConsumer meter) {
+        return new WireFormat<>() {
+            @Override
+            public void write(D value, WireOutput out) {
+                format.write(value, out);
+            }
+
+            @Override
+            public D read(WireInput in) {
+                meter.accept(HEAP_OF_A_DELTA);
+                return format.read(new Watching(in, removals, origins, dots, false, meter));
+            }
+        };
     }
 
     private record Watching(
@@ -67,7 +90,8 @@ public record EventWatch<D>(
             DotConsumer removals,
             Consumer<ReplicaId> origins,
             UnaryOperator<Dot> dots,
-            boolean renamesDots)
+            boolean renamesDots,
+            @Nullable LongConsumer meter)
             implements WireInput {
 
         @Override
@@ -82,7 +106,18 @@ public record EventWatch<D>(
 
         @Override
         public int readSize() {
-            return in.readSize();
+            int size = in.readSize();
+            if (meter != null) {
+                meter.accept(HEAP_OF_AN_ITEM * size);
+            }
+            return size;
+        }
+
+        private <T> T measured(T value) {
+            if (meter != null) {
+                meter.accept(HeapSize.ofValue(value));
+            }
+            return value;
         }
 
         @Override
@@ -112,22 +147,22 @@ public record EventWatch<D>(
 
         @Override
         public Object readValue() {
-            return in.readValue();
+            return measured(in.readValue());
         }
 
         @Override
         public Object readCompared() {
-            return in.readCompared();
+            return measured(in.readCompared());
         }
 
         @Override
         public Object readKey() {
-            return in.readKey();
+            return measured(in.readKey());
         }
 
         @Override
         public byte[] readBytes() {
-            return in.readBytes();
+            return measured(in.readBytes());
         }
     }
 }

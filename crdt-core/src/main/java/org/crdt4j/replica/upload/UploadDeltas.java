@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -17,6 +18,7 @@ import org.crdt4j.replica.store.FutureTimes;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.sync.DeltaSource;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes each delta of an upload once, and keeps it for the checks, the rule and the join. Used by one thread. */
 public final class UploadDeltas implements DeltaSource {
@@ -25,12 +27,19 @@ public final class UploadDeltas implements DeltaSource {
     private record Content(ObjectDelta<?, ?, ?> delta, HybridTimestamp latest, Map<ReplicaId, Long> removals) {}
 
     private final ReplicaSettings settings;
+    private final @Nullable LongConsumer meter;
 
     /* The key is the content of a row. The rows that are made of a checked one share that array. */
     private final IdentityHashMap<byte[], Content> contents = new IdentityHashMap<>(2);
 
     public UploadDeltas(ReplicaSettings settings) {
+        this(settings, null);
+    }
+
+    /** Creates an instance that tells a meter, if there is one, about how much heap each decoded piece takes. */
+    public UploadDeltas(ReplicaSettings settings, @Nullable LongConsumer meter) {
         this.settings = settings;
+        this.meter = meter;
     }
 
     @Override
@@ -48,11 +57,12 @@ public final class UploadDeltas implements DeltaSource {
     /* A watched format also refuses the unknown values that a document would otherwise keep. */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Content decode(ObjectEntry<T, D, C> entry, Message.Row row) {
         Map<ReplicaId, Long> removals = new HashMap<>();
-        WireFormat<D> format = new EventWatch<>(
+        EventWatch<D> watch = new EventWatch<>(
                 entry.type().format(),
                 (origin, event) -> removals.merge(origin, event, Math::max),
                 origin -> {},
                 dot -> dot);
+        WireFormat<D> format = meter == null ? watch : watch.metered(meter);
         Decoded<D> decoded = FutureTimes.decode(
                 entry,
                 settings.clock().latestAcceptable(),

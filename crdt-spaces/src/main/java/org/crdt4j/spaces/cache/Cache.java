@@ -522,9 +522,18 @@ public final class Cache<K, V extends Cached> {
                 unload(slot, false);
             }
         }
+        shrinkTo(limits.bytes(), true);
+    }
+
+    /** Unloads values that are not in use, while all take more than some bytes and more than one is left. It waits for no commit. */
+    public void shrinkTo(long most) {
+        shrinkTo(most, false);
+    }
+
+    private void shrinkTo(long most, boolean drains) {
         boolean hasUnloaded = true;
-        while (hasUnloaded && bytes.get() > limits.bytes() && size() > 1) {
-            hasUnloaded = unloadOne(false) || unloadOne(true);
+        while (hasUnloaded && bytes.get() > most && size() > 1) {
+            hasUnloaded = unloadOne(false) || (drains && unloadOne(true));
         }
     }
 

@@ -16,6 +16,7 @@ import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.memory.Share;
+import org.crdt4j.spaces.memory.UploadShares;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.snapshot.ClientsMark;
 import org.crdt4j.spaces.snapshot.Copies;
@@ -68,6 +69,15 @@ public final class SpaceHost implements Archive.Host {
 
     public Share largeEncodings() {
         return spaces.largeEncodings;
+    }
+
+    public UploadShares uploads() {
+        return spaces.uploads;
+    }
+
+    /** Unloads idle spaces if they and an upload that needs some heap do not fit together. */
+    public void makeRoomForUpload(long heapBytes) {
+        spaces.cache.shrinkTo(spaces.budget.memoryBesideUpload(heapBytes));
     }
 
     public Signals signals() {

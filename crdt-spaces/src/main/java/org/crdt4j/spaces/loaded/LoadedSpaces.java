@@ -30,6 +30,7 @@ import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.memory.Share;
+import org.crdt4j.spaces.memory.UploadShares;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.MemoryFullException;
@@ -57,6 +58,7 @@ public final class LoadedSpaces {
     public final Cache<String, LoadedSpace> cache;
     public final Writer writer;
     public final Reader reader;
+    public final UploadShares uploads;
 
     /** Keeps large downloads from being encoded while a large snapshot is made. The heap that is enough for one may not be enough for both. */
     public final Share largeEncodings;
@@ -89,6 +91,7 @@ public final class LoadedSpaces {
         losses = new Losses(settings.onLost(), wiring::dropped, threads.callbacks, diagnostics);
         budget = settings.budget();
         largeEncodings = budget.newLargeEncodings();
+        uploads = budget.newUploads();
         calls = new PendingCalls(threads.callbacks);
         cache = new Cache<>(
                 new Cache.Limits(settings.idle(), Integer.MAX_VALUE, budget.memory(), settings.patience()),

@@ -12,6 +12,9 @@ package org.crdt4j.spaces.memory;
  * medium downloads          memory / 8              DownloadQueue       they wait
  * large downloads           memory * 3 / 8          DownloadQueue       they wait
  *   their sockets           half as much again      DownloadQueue       they wait
+ * medium uploads            heap / 16               UploadShares        they wait
+ * large uploads, snapshots  heap / 4                UploadShares        they wait
+ *   one upload alone        heap / 2                UploadTurn          idle spaces make room; a larger one is refused
  * one large snapshot        any                     a Share             large downloads are not encoded meanwhile
  * watches of clients        heap / 8                Hub                 clients with many spaces get no further ones
  * incomplete messages       heap / 4                Links               large messages are refused
@@ -25,8 +28,9 @@ package org.crdt4j.spaces.memory;
  * and the cache decodes one such space at a time.
  *
  * @param memory the bytes for the loaded spaces
+ * @param largestUpload the bytes that one upload may need while it is checked and stored
  */
-public record HeapBudget(long memory) {
+public record HeapBudget(long memory, long largestUpload) {
 
     /* A load has its log in the heap as it was read, unpacked and decoded. A snapshot has the log, a replica, a state and a check of that state. */
     private static final int COPIES_OF_A_LOG = 4;
@@ -34,6 +38,21 @@ public record HeapBudget(long memory) {
     /** Returns the default of the memory for loaded spaces. */
     public static long defaultMemory() {
         return heap() / 4;
+    }
+
+    /** Returns the default of the bytes that one upload may need. */
+    public static long defaultLargestUpload() {
+        return heap() / 2;
+    }
+
+    /** Creates the shares of the uploads. */
+    public UploadShares newUploads() {
+        return new UploadShares(new Share(largestUpload / 8), new Share(largestUpload / 2));
+    }
+
+    /** Returns the bytes that the loaded spaces should not exceed while an upload needs some heap. */
+    public long memoryBesideUpload(long uploadHeap) {
+        return Math.max(memory, largestUpload) - Math.min(uploadHeap, largestUpload);
     }
 
     /** Whether the loaded spaces take so much that their sizes have to be measured instead of estimated. */

@@ -20,10 +20,11 @@ public final class Share {
 
     private static final class Waiter {
         final long bytes;
-        final Semaphore granted = new Semaphore(0);
+        final Runnable granted;
 
-        Waiter(long bytes) {
+        Waiter(long bytes, Runnable granted) {
             this.bytes = bytes;
+            this.granted = granted;
         }
     }
 
@@ -73,7 +74,20 @@ public final class Share {
 
     /** Waits for bytes, and takes them. An interrupt does not end the wait. */
     public void take(long bytes) {
-        enqueue(bytes).granted.acquireUninterruptibly();
+        Semaphore granted = new Semaphore(0);
+        takeLater(bytes, granted::release);
+        granted.acquireUninterruptibly();
+    }
+
+    /**
+     * Takes bytes when it is their turn, for a caller that must not block.
+     *
+     * @param granted is called once the bytes are taken, which may be within this call; it must only add a task to a queue
+     */
+    public void takeLater(long bytes, Runnable granted) {
+        if (takeOrEnqueue(new Waiter(bytes, granted))) {
+            granted.run();
+        }
     }
 
     /** Waits for bytes for a limited time, and returns whether it has taken them. */
@@ -81,10 +95,14 @@ public final class Share {
         if (bytes == 0) {
             return true;
         }
-        Waiter waiter = enqueue(bytes);
+        Semaphore granted = new Semaphore(0);
+        Waiter waiter = new Waiter(bytes, granted::release);
+        if (takeOrEnqueue(waiter)) {
+            granted.release();
+        }
         boolean isTaken = false;
         try {
-            isTaken = waiter.granted.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
+            isTaken = granted.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
             return isTaken;
         } finally {
             if (!isTaken) {
@@ -108,17 +126,15 @@ public final class Share {
         return true;
     }
 
-    private synchronized Waiter enqueue(long bytes) {
-        if (bytes > capacity) {
-            throw new IllegalArgumentException("a share of " + capacity + " bytes never has " + bytes);
+    private synchronized boolean takeOrEnqueue(Waiter waiter) {
+        if (waiter.bytes > capacity) {
+            throw new IllegalArgumentException("a share of " + capacity + " bytes never has " + waiter.bytes);
         }
-        Waiter waiter = new Waiter(bytes);
-        if (tryTakeInTurn(bytes)) {
-            waiter.granted.release();
-        } else {
+        boolean isTaken = tryTakeInTurn(waiter.bytes);
+        if (!isTaken) {
             waiters.add(waiter);
         }
-        return waiter;
+        return isTaken;
     }
 
     /* The waiter may have got its bytes just after its wait has ended. */
@@ -126,17 +142,17 @@ public final class Share {
         return grant(waiters.remove(waiter) ? 0 : waiter.bytes);
     }
 
-    /* Passes the free bytes to the waiting threads. Returns the retries that are due, which have to run outside the monitor. */
+    /* Passes the free bytes to the waiting threads. Returns the calls that are due, which have to run outside the monitor. */
     private synchronized List<Runnable> grant(long released) {
         free += released;
+        List<Runnable> due = new ArrayList<>();
         while (!waiters.isEmpty() && takeIfFree(waiters.element().bytes)) {
-            waiters.remove().granted.release();
+            due.add(waiters.remove().granted);
         }
-        if (refused.isEmpty() || !waiters.isEmpty() || free == 0) {
-            return List.of();
+        if (waiters.isEmpty() && free > 0) {
+            due.addAll(refused);
+            refused.clear();
         }
-        List<Runnable> due = List.copyOf(refused);
-        refused.clear();
         return due;
     }
 }

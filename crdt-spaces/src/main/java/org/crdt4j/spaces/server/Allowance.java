@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
-/** The rate of one connection, in bytes. Work that is no bytes has a price in bytes. Not thread-safe. */
+/** The rate of one connection, in bytes. Work that is no bytes has a price in bytes. Thread-safe. */
 final class Allowance {
 
     static final int FRAME = 512;
@@ -31,12 +31,12 @@ final class Allowance {
         countedAt = hub.now();
     }
 
-    void spend(long bytes) {
+    synchronized void spend(long bytes) {
         balance = balance() - bytes;
     }
 
     /** Takes up to what is left, for work that the client could not foresee. */
-    void spendAtMost(long bytes) {
+    synchronized void spendAtMost(long bytes) {
         spend(Math.min(bytes, Math.max(0, balance())));
     }
 
@@ -50,7 +50,7 @@ final class Allowance {
         return balance() < -mostDebt;
     }
 
-    private long balance() {
+    private synchronized long balance() {
         long now = hub.now();
         balance = Math.min(most, balance + Math.min(now - countedAt, (most - balance) / perTick + 1) * perTick);
         countedAt = now;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gets the changes for one request within the budget of the server. Small ones are sent at once. Medium and large ones each have a {@link
- * DownloadQueue}, so that one new photo does not wait for the first downloads of other devices. The queue of the session owns it.
+ * DownloadQueue}, so that one new photo does not wait for the first downloads of other devices. Its {@link Request} says who owns it.
  */
 final class Delivery {
 
@@ -35,7 +35,8 @@ final class Delivery {
     private final Session session;
     private final boolean isInBlocks;
     private final Runnable wake;
-    private List<Block.Key> held;
+    private volatile List<Block.Key> held;
+    private volatile boolean hasHadTurn;
 
     private @Nullable DownloadQueue queue;
     private DownloadQueue.@Nullable Turn turn;
@@ -61,7 +62,7 @@ final class Delivery {
         isInBlocks = session.supports(Capability.BLOCKS);
     }
 
-    /** Returns the number of the client's keys that it keeps. */
+    /** Returns the number of the client's keys that it keeps. Thread-safe. */
     int heldKeys() {
         return held.size();
     }
@@ -127,6 +128,7 @@ final class Delivery {
             end();
             own = new DownloadQueue.Turn(session, wake, content);
             turn = own;
+            hasHadTurn = true;
             queue = wanted;
         }
         return wanted.enter(own, content, bytes);
@@ -150,9 +152,9 @@ final class Delivery {
         return changes;
     }
 
-    /** Whether it has or waits for a turn. */
-    boolean hasTurn() {
-        return turn != null;
+    /** Whether it has ever asked for a turn. Thread-safe. */
+    boolean hasHadTurn() {
+        return hasHadTurn;
     }
 
     /** Whether it has had its time, and others are waiting. */

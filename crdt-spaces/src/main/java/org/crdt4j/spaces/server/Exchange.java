@@ -20,6 +20,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.host.CheckedUpload;
 import org.crdt4j.replica.host.InitialContent;
 import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.Serving;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.protocol.Capability;
@@ -35,7 +36,7 @@ import org.crdt4j.spaces.sync.Upload;
 import org.crdt4j.spaces.sync.Verdict;
 import org.jspecify.annotations.Nullable;
 
-/** One request for a space: it takes the upload, and then makes the reply. The queue of the session owns it. */
+/** One request for a space: it takes the upload, and then makes the reply. The queue of its {@link Request} owns it. */
 final class Exchange {
 
     /* A client has an identity for each start. It sends at most 1,024 in one part, but release 0.3.0 sends as many as fit. */
@@ -84,6 +85,7 @@ final class Exchange {
 
     private final Hub hub;
     private final Watch watch;
+    private final UploadTurn turn;
     private final Session session;
     private final String space;
     private final boolean bringsBackOnly;
@@ -103,7 +105,8 @@ final class Exchange {
     /* what the reply must cover for the client to conclude that its upload is stored; null if the upload was not taken */
     private @Nullable VersionVector afterUpload = VersionVector.empty();
 
-    Exchange(Hub hub, Watch watch) {
+    Exchange(Hub hub, Watch watch, UploadTurn turn) {
+        this.turn = turn;
         this.hub = hub;
         this.watch = watch;
         session = watch.session;
@@ -115,8 +118,8 @@ final class Exchange {
         watch.isBringingBack = false;
     }
 
-    /** Takes a request, and returns a future that completes when its upload is stored. */
-    CompletableFuture<Void> take(Frame.Sync sync) {
+    /** Checks the access of a request, in the queue of the session. It does not use the space. */
+    void admit(Frame.Sync sync) {
         SignedVersion signed = sync.signed() == null ? watch.signed : sync.signed();
         boolean isFirst = sync.signed() != null;
         if (signed == null || (isFirst && sync.upload().length > 0)) {
@@ -135,7 +138,12 @@ final class Exchange {
         }
         generation = signed.generation();
         verdict = watch.access == Access.WRITE ? Frame.Verdict.WRITABLE : Frame.Verdict.READ_ONLY;
-        if (isFirst || sync.isFresh()) {
+    }
+
+    /** Takes an admitted request, and returns a future that completes when its upload is stored. */
+    CompletableFuture<Void> take(Frame.Sync sync) {
+        SignedVersion signed = Objects.requireNonNull(sync.signed() == null ? watch.signed : sync.signed());
+        if (sync.signed() != null || sync.isFresh()) {
             Long unused = watch.takeHint();
             hub.spaces.refresh(space, null);
         }
@@ -208,8 +216,9 @@ final class Exchange {
             VersionVector reach = watch.lost.isEmpty()
                     ? VersionVector.empty()
                     : ReplicaHost.of(loaded.replica()).serving().lastEventsIn(List.of(bytes));
-            CheckedUpload upload =
-                    ReplicaHost.of(loaded.replica()).serving().check(bytes, writers(version, vouched, reach));
+            CheckedUpload upload = ReplicaHost.of(loaded.replica())
+                    .serving()
+                    .check(bytes, writers(version, vouched, reach), turn.beginDecoding());
             checkRoom(loaded, upload, bytes.length);
             Function<Upload, Verdict> rule = session.user().rule();
             Consumer<Predicate<CheckedUpload>> claim = isAllowedAlone -> initial.claim(upload, isAllowedAlone);
@@ -226,9 +235,13 @@ final class Exchange {
         } catch (CrdtException | IllegalArgumentException failure) {
             SyncReason why = new SyncReason(kindOf(failure), String.valueOf(failure.getMessage()));
             refuse(why);
-            if (why.kind() == Kind.CONFLICTING_CLASSES && session.supports(Capability.UNREADABLE)) {
-                CausalContext events =
-                        ReplicaHost.of(loaded.replica()).serving().unreadableIn(bytes);
+            /* The client holds back the events that are named. Otherwise it would send their transaction in parts. */
+            if ((why.kind() == Kind.CONFLICTING_CLASSES || turn.isTooLarge())
+                    && session.supports(Capability.UNREADABLE)) {
+                Serving serving = ReplicaHost.of(loaded.replica()).serving();
+                CausalContext events = turn.isTooLarge()
+                        ? CausalContext.of(serving.lastEventsIn(List.of(bytes))).minus(CausalContext.of(version))
+                        : serving.unreadableIn(bytes);
                 session.send(new Frame.Refused(space, List.of(new Frame.RefusedEvents(events, why.message()))));
             }
         }

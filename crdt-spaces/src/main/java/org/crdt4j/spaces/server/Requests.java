@@ -6,8 +6,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import org.crdt4j.spaces.protocol.Block;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Changes;
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The open requests of one session, from their arrival to the last frame of their answers. The queue of the session owns it. */
 final class Requests {
 
-    private static final int CHUNK_BYTES = 64 << 10;
+    static final int CHUNK_BYTES = 64 << 10;
 
     private final Hub hub;
     private final Session session;
@@ -29,8 +27,7 @@ final class Requests {
     private final Deque<Answer> outbox = new ArrayDeque<>(2);
     private int open;
 
-    /* the deliveries of the open requests */
-    private final Map<Watch, Delivery> deliveries = new HashMap<>(2);
+    private final Map<Watch, Request> admitted = new HashMap<>(2);
 
     /* the blocks that the client has shown for its next request */
     private List<Block.Key> held = List.of();
@@ -64,7 +61,9 @@ final class Requests {
 
     /** Takes the blocks for the next request. The open requests together keep no more keys than one frame may have. */
     void expect(Frame.Held blocks) {
-        int kept = deliveries.values().stream().mapToInt(Delivery::heldKeys).sum();
+        int kept = admitted.values().stream()
+                .mapToInt(request -> request.delivery.heldKeys())
+                .sum();
         held = List.copyOf(blocks.keys().subList(0, Math.min(blocks.keys().size(), Frame.MAX_HELD - kept)));
     }
 
@@ -85,68 +84,50 @@ final class Requests {
             session.delays.begin(watch.space, hub.now());
         }
         attempt(watch, () -> {
-            Exchange exchange = new Exchange(hub, watch);
-            Runnable again = session.coalescing(() -> attempt(watch, () -> answer(watch, exchange)));
-            deliveries.put(watch, new Delivery(hub, session, blocks, again));
-            after(exchange.take(sync), watch, () -> answer(watch, exchange));
+            Request request = new Request(hub, watch, sync, blocks);
+            admitted.put(watch, request);
+            session.keepMessageUntil(request.taken);
+            var unused = request.reply.whenComplete((reply, failure) -> session.executeHereIfIdle(() -> {
+                if (failure == null) {
+                    answer(watch, request, reply);
+                } else {
+                    failed(watch, failure);
+                }
+            }));
+            request.begin();
         });
     }
 
-    private void answer(Watch watch, Exchange exchange) {
-        Delivery delivery = Objects.requireNonNull(deliveries.get(watch));
-        Exchange.Reply reply;
-        try {
-            reply = exchange.reply(delivery, CHUNK_BYTES).orElse(null);
-        } finally {
-            delivery.endAttempt();
+    private void answer(Watch watch, Request request, Exchange.Reply reply) {
+        hasSeat |= request.delivery.hasHadTurn();
+        session.delays.end(watch.space);
+        SyncReason refusal = request.exchange.refusal();
+        if (refusal != null) {
+            session.explain(watch.space, refusal);
         }
-        hasSeat |= delivery.hasTurn();
-        if (reply == null) {
-            session.delays.end(watch.space); // it waits for its turn, and not for the database
-            return;
-        }
-        var unused = reply.stored()
-                .whenComplete((stored, failure) -> session.execute(() -> {
-                    if (failure == null) {
-                        session.delays.end(watch.space);
-                        SyncReason refusal = exchange.refusal();
-                        if (refusal != null) {
-                            session.explain(watch.space, refusal);
-                        }
-                        outbox.add(new Answer(watch, reply.state(), reply.rest()));
-                    } else {
-                        notStored(watch);
-                    }
-                }));
+        outbox.add(new Answer(watch, reply.state(), reply.rest()));
     }
 
-    private void after(CompletableFuture<Void> stored, Watch watch, Runnable step) {
-        if (stored.isDone() && !stored.isCompletedExceptionally()) {
-            step.run();
-            return;
-        }
-        var unused = stored.whenComplete((done, failure) ->
-                session.execute(failure == null ? () -> attempt(watch, step) : () -> notStored(watch)));
-    }
-
-    /* One space that fails does not end the connection. */
     private void attempt(Watch watch, Runnable step) {
         try {
             step.run();
-        } catch (Violation violation) {
-            throw violation;
-        } catch (Exchange.Decline declined) {
-            decline(watch, declined);
         } catch (RuntimeException failure) {
-            hub.failed("space '" + watch.space + "' cannot be served now", failure);
-            decline(watch, new Exchange.Decline(Frame.Why.LATER));
+            failed(watch, failure);
         }
     }
 
-    private void notStored(Watch watch) {
-        decline(
-                watch,
-                Exchange.Decline.later(SyncReason.Kind.SERVER_CANNOT_STORE, "the server has not stored the changes"));
+    /* One space that fails does not end the connection. */
+    private void failed(Watch watch, Throwable failure) {
+        if (failure instanceof Violation violation) {
+            throw violation;
+        } else if (failure instanceof Error error) {
+            throw error;
+        } else if (failure instanceof Exchange.Decline declined) {
+            decline(watch, declined);
+        } else {
+            hub.failed("space '" + watch.space + "' cannot be served now", failure);
+            decline(watch, new Exchange.Decline(Frame.Why.LATER));
+        }
     }
 
     /* The other answers say by themselves why they decline. */
@@ -175,6 +156,10 @@ final class Requests {
 
     /** Sends as much as the client may get; returns whether that is all. */
     boolean send() {
+        boolean isWaiting = false;
+        for (Request request : admitted.values().toArray(new Request[0])) {
+            isWaiting |= request.checkPatience();
+        }
         endOverdueTurns();
         while (!outbox.isEmpty() && session.hasRoom()) {
             Answer answer = outbox.remove();
@@ -188,17 +173,17 @@ final class Requests {
         }
         if (hasSeat && session.isDrained()) {
             giveUpSeat();
-            hasSeat = deliveries.values().stream().anyMatch(Delivery::hasTurn);
+            hasSeat = admitted.values().stream().anyMatch(request -> request.delivery.hasHadTurn());
         }
-        return outbox.isEmpty() && !hasSeat;
+        return outbox.isEmpty() && !hasSeat && !isWaiting;
     }
 
     /* A slow client must not hold up the others. It comes again, and goes on where it has stopped if it can. */
     private void endOverdueTurns() {
         for (Answer answer : hasSeat ? List.copyOf(outbox) : List.<Answer>of()) {
             Watch watch = answer.watch;
-            Delivery delivery = deliveries.get(watch);
-            if (watch != null && delivery != null && delivery.isOverdue()) {
+            Request request = admitted.get(watch);
+            if (watch != null && request != null && request.delivery.isOverdue()) {
                 outbox.remove(answer);
                 decline(watch, Exchange.Decline.later(SyncReason.Kind.LIMIT, "other downloads have their turn now"));
             }
@@ -211,10 +196,10 @@ final class Requests {
     }
 
     private void endDelivery(Watch watch) {
-        Delivery delivery = deliveries.remove(watch);
-        if (delivery != null) {
-            hasSeat |= delivery.hasTurn();
-            delivery.end();
+        Request request = admitted.remove(watch);
+        if (request != null) {
+            hasSeat |= request.delivery.hasHadTurn();
+            request.delivery.end();
         }
     }
 
@@ -243,8 +228,8 @@ final class Requests {
     }
 
     void close() {
-        deliveries.values().forEach(Delivery::end);
-        deliveries.clear();
+        admitted.values().forEach(request -> request.close(this::giveUpSeat));
+        admitted.clear();
         giveUpSeat();
         outbox.clear();
     }

@@ -40,6 +40,8 @@ final class Session implements QueuedSession {
     private static final int TOKEN_TICKS = 30 * EndpointSettings.TICKS_A_SECOND;
     private static final int BEAT_TICKS = 15 * EndpointSettings.TICKS_A_SECOND;
 
+    private static final CompletableFuture<Void> TAKEN = CompletableFuture.completedFuture(null);
+
     /* The socket gets at most this much, so that a small answer need not wait for a large one. */
     static final int QUEUED_BYTES = 1 << 20;
 
@@ -47,6 +49,7 @@ final class Session implements QueuedSession {
     final Listing listing;
     final Watches watches;
     final Delays delays;
+    final Steps steps;
     private final Hub hub;
     private final Handshake handshake;
     private final SocketConnection connection;
@@ -59,11 +62,11 @@ final class Session implements QueuedSession {
     /* The spaces that have to be served. Any thread adds to it, so many hints for one space cost one entry. */
     private final Set<Watch> due = ConcurrentHashMap.newKeySet();
 
-    private EndpointSettings.@Nullable User user;
+    private volatile EndpointSettings.@Nullable User user;
     private String token = "";
 
     /* null until the client has announced them; a client of release 0.3.0 never does */
-    private @Nullable Set<Capability> capabilities;
+    private volatile @Nullable Set<Capability> capabilities;
     private ClassLayouts describedClasses = ClassLayouts.NONE;
 
     /* the space for which the client has announced that its next upload has only what the server has lost */
@@ -71,6 +74,7 @@ final class Session implements QueuedSession {
     /* the same for an upload that is made of a state */
     private @Nullable String ofState;
     private Frame.@Nullable Linked linked;
+    private CompletableFuture<Void> messageTaken = TAKEN;
     private long recheckAt;
     private long beatAt;
 
@@ -99,6 +103,7 @@ final class Session implements QueuedSession {
         allowance = new Allowance(hub);
         listing = new Listing(hub, this);
         delays = new Delays(frame -> connection.send(Frames.encode(frame)));
+        steps = new Steps(hub);
         watches = new Watches(hub, this);
         requests = new Requests(hub, this, watches);
         tokenDueAt = hub.now() + TOKEN_TICKS;
@@ -119,7 +124,19 @@ final class Session implements QueuedSession {
     /* No message is quick, since nearly all call the authenticator or the access rule. */
     @Override
     public CompletableFuture<Void> enqueue(byte[] message, boolean mayRunHere) {
-        return queue.submit(() -> runAndServe(() -> take(message)), false);
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            messageTaken = TAKEN;
+                            runAndServe(() -> take(message));
+                            return messageTaken;
+                        },
+                        queue)
+                .thenCompose(taken -> taken);
+    }
+
+    /** Lets the message that is being handled count as unhandled until a future completes. */
+    void keepMessageUntil(CompletableFuture<Void> taken) {
+        messageTaken = taken;
     }
 
     private void take(byte[] message) {
@@ -294,6 +311,7 @@ final class Session implements QueuedSession {
         describedClasses = classes;
     }
 
+    /** Sends a frame. Thread-safe, except for a state. */
     void send(Frame frame) {
         if (frame instanceof Frame.State) { // it may have values of a class that another server has introduced
             describeClasses(hub.spaces.classes()::current);
@@ -322,6 +340,7 @@ final class Session implements QueuedSession {
             serveSoon.run();
         }
         delays.tick(now);
+        steps.tick(now);
     }
 
     /** Checks the token and the access to all spaces again. Thread-safe. */
@@ -341,13 +360,9 @@ final class Session implements QueuedSession {
         due.add(watch);
     }
 
-    /** Runs a step in the queue of this session, and at once if the caller is there already. Thread-safe. */
-    void execute(Runnable step) {
-        if (queue.isCurrent()) {
-            step.run();
-        } else {
-            queue.execute(() -> runAndServe(step));
-        }
+    /** Runs a step in the queue of this session, on the calling thread if the queue is idle. It may call the application. Thread-safe. */
+    void executeHereIfIdle(Runnable step) {
+        queue.executeHereIfIdle(() -> runAndServe(step));
     }
 
     /** Returns a trigger, for any thread, that adds a step to the queue unless it is waiting there already. */

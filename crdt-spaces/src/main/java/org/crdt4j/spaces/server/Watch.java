@@ -11,7 +11,7 @@ import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.sync.Access;
 import org.jspecify.annotations.Nullable;
 
-/** One space of one session. The queue of the session owns it, except for the methods that say otherwise. */
+/** One space of one session. The queue of the session owns it, except for the methods that say otherwise and what a {@link Request} owns. */
 final class Watch {
 
     final Session session;

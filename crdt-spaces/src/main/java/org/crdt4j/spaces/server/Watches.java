@@ -52,8 +52,8 @@ final class Watches {
                 && (all.size() < FREE_SPACES || hub.watchBytes.get() < HeapBudget.watches());
     }
 
-    /** Records whether a space has content. Returns false if it has, and the session has reached its limit of such spaces. */
-    boolean admit(Watch watch, boolean hasContent) {
+    /** Records whether a space has content. Returns false if it has, and the session has reached its limit of such spaces. Thread-safe. */
+    synchronized boolean admit(Watch watch, boolean hasContent) {
         if (hasContent && !watch.isCounted && counted >= hub.rules.maxSpaces()) {
             return false;
         }

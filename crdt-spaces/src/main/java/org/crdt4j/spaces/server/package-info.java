@@ -6,12 +6,13 @@
  * store, which delays only that connection. No task waits for a commit: the confirmation returns as another task. Hints and signals only mark
  * a space as due, and add a task.
  *
- * <p>A request for a space passes through these states. {@code Requests} moves it on, and an {@code Exchange} does the work on the space.
+ * <p>A request for a space passes through these states. A {@code Request} moves it on, and an {@code Exchange} does the work on the space. That
+ * work runs in {@code Steps}, beside the queue of the session, which therefore never waits for the lock of a space.
  *
  * <pre>
  * state       what happens                                                          it waits for
- * checked     access, generation, size and the rule; the upload is applied whole    the application
- *             or not at all
+ * admitted    the access is checked                                                 an UploadTurn, unless that is small
+ * checked     generation, size and the rule; the upload is applied whole or not     the application
  * storing     the writer commits the upload                                         the store
  * queued      a Delivery finds what the client lacks                                a DownloadQueue, unless that is small
  * confirming  the answer is made, and may have changes that are not committed yet   the store

@@ -18,6 +18,7 @@ import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.log.LogTail;
+import org.crdt4j.spaces.memory.UploadShares;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.ApplicationCode;
@@ -64,22 +65,34 @@ public final class Snapshots {
         request(space);
     }
 
+    /* It keeps no reference to the space while it waits, since an upload may need that room. */
     private void make(String space) {
-        LoadedSpace present = spaces.cache.peek(space);
-        if (present != null && source.isPutOff(space, present.tail())) {
+        if (isPutOff(space)) {
             return; // before the log is read, since a busy client asks after each upload
         }
         boolean isRequired = required.remove(space);
         forget(space);
-        LoadedSpace loaded = spaces.cache.peek(space);
-        boolean isLarge = spaces.budget.isLargeSnapshot(loaded == null ? store.size(space) : loaded.logBytes());
-        long bytes = isLarge ? spaces.largeEncodings.capacity() : 0;
+        long logBytes = logBytesOf(space);
+        long amongUploads = UploadShares.isLarge(logBytes) ? spaces.uploads.partOf(logBytes) : 0;
+        long bytes = spaces.budget.isLargeSnapshot(logBytes) ? spaces.largeEncodings.capacity() : 0;
+        spaces.uploads.large().take(amongUploads);
         spaces.largeEncodings.take(bytes);
         try {
-            make(space, loaded, isRequired);
+            make(space, spaces.cache.peek(space), isRequired);
         } finally {
             spaces.largeEncodings.release(bytes);
+            spaces.uploads.large().release(amongUploads);
         }
+    }
+
+    private boolean isPutOff(String space) {
+        LoadedSpace loaded = spaces.cache.peek(space);
+        return loaded != null && source.isPutOff(space, loaded.tail());
+    }
+
+    private long logBytesOf(String space) {
+        LoadedSpace loaded = spaces.cache.peek(space);
+        return loaded == null ? store.size(space) : loaded.logBytes();
     }
 
     private void make(String space, @Nullable LoadedSpace loaded, boolean isRequired) {

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.server;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.crdt4j.spaces.protocol.Block;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.sync.SyncReason.Kind;
+import org.crdt4j.spaces.threads.SerialQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads one request from its admission to its reply. Its steps may wait for the lock of the space, so they have a queue of their own. That queue
+ * owns the exchange, the delivery and the versions in the watch, until the reply is complete. The queue of the session calls the methods.
+ */
+final class Request {
+
+    /* An upload that is not small keeps the later messages of its connection from being sent or read. */
+    private static final int PATIENCE_TICKS = 3 * EndpointSettings.TICKS_A_SECOND;
+
+    /** Completes when the request has let go of its frame. The memory of the message counts until then. */
+    final CompletableFuture<Void> taken = new CompletableFuture<>();
+
+    /** Completes when the reply may be sent, or fails with the reason why there is none. */
+    final CompletableFuture<Exchange.Reply> reply = new CompletableFuture<>();
+
+    final Exchange exchange;
+    final Delivery delivery;
+
+    private final Hub hub;
+    private final Watch watch;
+    private final SerialQueue queue;
+    private final UploadTurn turn;
+
+    /* null once it is being taken, or was given up */
+    private final AtomicReference<Frame.@Nullable Sync> frame;
+
+    /* the tick at which it stops waiting for a space that is in use; 0 unless it waits for that */
+    private volatile long givesUpAt;
+    private volatile boolean isClosed;
+    private boolean hasReply;
+
+    /** Admits a request, or throws. */
+    Request(Hub hub, Watch watch, Frame.Sync sync, List<Block.Key> held) {
+        this.hub = hub;
+        this.watch = watch;
+        frame = new AtomicReference<>(sync);
+        queue = SerialQueue.on(task -> watch.session.steps.add(watch.space, task));
+        turn = new UploadTurn(hub.spaces, sync.upload().length);
+        exchange = new Exchange(hub, watch, turn);
+        delivery = new Delivery(hub, watch.session, held, queue.coalescing(() -> attempt(this::answer)));
+        exchange.admit(sync);
+    }
+
+    void begin() {
+        queue.execute(() -> attempt(turn.isNeeded() ? this::awaitTurn : this::take));
+    }
+
+    /* It first waits for an update that is under way, so that the uploads for other spaces do not wait for that too. */
+    private void awaitTurn() {
+        if (hub.spaces.isInUse(watch.space)) {
+            givesUpAt = hub.now() + PATIENCE_TICKS;
+            var unused = hub.spaces.use(watch.space, loaded -> loaded.replica().version());
+            givesUpAt = 0;
+        }
+        turn.await(queue, () -> attempt(this::take));
+    }
+
+    /** Declines an upload that has waited too long for its space. Returns whether it has to be called again. */
+    boolean checkPatience() {
+        long end = givesUpAt;
+        if (end != 0 && hub.now() >= end && dropFrame()) {
+            reply.completeExceptionally(
+                    Exchange.Decline.later(Kind.SERVER_CANNOT_STORE, "the space is busy at the server"));
+        }
+        return turn.isNeeded() && frame.get() != null;
+    }
+
+    private boolean dropFrame() {
+        return frame.getAndSet(null) != null && taken.complete(null);
+    }
+
+    private void take() {
+        Frame.Sync sync = frame.getAndSet(null);
+        if (sync == null) {
+            turn.end();
+            return;
+        }
+        CompletableFuture<Void> stored = exchange.take(sync);
+        taken.complete(null);
+        if (stored.isDone() && !stored.isCompletedExceptionally()) {
+            answer();
+        } else {
+            var unused = stored.whenComplete((done, failure) ->
+                    queue.execute(failure == null ? () -> attempt(this::answer) : () -> fail(notStored())));
+        }
+    }
+
+    private void answer() {
+        turn.end();
+        if (isClosed || hasReply || reply.isDone()) {
+            return;
+        }
+        Exchange.Reply made;
+        try {
+            made = exchange.reply(delivery, Requests.CHUNK_BYTES).orElse(null);
+        } finally {
+            delivery.endAttempt();
+        }
+        if (made == null) {
+            watch.session.delays.end(watch.space); // it waits for its turn, and not for the database
+            return;
+        }
+        hasReply = true;
+        var unused = made.stored()
+                .handle((done, failure) ->
+                        failure == null ? reply.complete(made) : reply.completeExceptionally(notStored()));
+    }
+
+    private static Exchange.Decline notStored() {
+        return Exchange.Decline.later(Kind.SERVER_CANNOT_STORE, "the server has not stored the changes");
+    }
+
+    private void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error failure) {
+            fail(failure);
+        }
+    }
+
+    private void fail(Throwable failure) {
+        frame.set(null);
+        turn.end();
+        taken.complete(null);
+        reply.completeExceptionally(failure);
+    }
+
+    /** Ends it because its connection has closed. An upload that has not begun is dropped, and one that has keeps its turn until it is stored. */
+    void close(Runnable afterDelivery) {
+        isClosed = true;
+        boolean unused = dropFrame();
+        queue.executeHereIfIdle(() -> {
+            delivery.end();
+            afterDelivery.run();
+        });
+    }
+}
