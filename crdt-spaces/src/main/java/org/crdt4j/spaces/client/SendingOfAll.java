@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import java.util.Optional;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One call of {@code sendAll}. The connection's queue owns it until all its parts are done. */
 final class SendingOfAll {
-
-    private static final Duration LONGEST_TIMER = Duration.ofMinutes(10);
 
     private final Client client;
     private final Duration timeout;
@@ -115,27 +114,15 @@ final class SendingOfAll {
                 .whenCompleteAsync((done, failure) -> end(), client.callbacks);
     }
 
+    /* The network cannot cancel a timer, so the timer lets go of a call that has ended. */
     private void startTimer() {
         if (!isTimed) {
             isTimed = true;
             AtomicReference<@Nullable SendingOfAll> waiting = new AtomicReference<>(this);
             var unused = result.whenComplete((done, failure) -> waiting.set(null));
-            giveUpAfter(timeout, client, waiting);
-        }
-    }
-
-    /* The network cannot cancel a timer. So the timer lets go of a call that has ended, and a long timeout is made of short ones. */
-    private static void giveUpAfter(Duration left, Client client, AtomicReference<@Nullable SendingOfAll> waiting) {
-        boolean isLast = left.compareTo(LONGEST_TIMER) <= 0;
-        client.after(isLast ? left : LONGEST_TIMER, () -> {
-            SendingOfAll call = waiting.get();
-            if (call != null && isLast) {
-                call.giveUp();
-            } else if (call != null) {
-                giveUpAfter(left.minus(LONGEST_TIMER), client, waiting);
-            }
-        });
-    }
+client.after(timeout, () -> Optional.ofNullable(waiting.get()).ifPresent(SendingOfAll::giveUp));
+}
+}
 
     private void giveUp() {
         if (!hasAllParts) {
