@@ -494,7 +494,11 @@ public abstract class FaultScenarios {
         for (String item : List.of("rice", "salt", "jam")) {
             Running heir = deaf();
             Space again = heir.space("ann");
-            addStored(again, item);
+            Line.Held commit = heir.line().holdBefore("append");
+            CompletableFuture<Void> added = again.confirm(() -> add(again, item));
+            assertFalse(again.await(ofLost, LONG), "before the first commit of the heir");
+            commit.resume();
+            done(added);
             assertEquals(1, writers(again));
             assertTrue(again.await(ofStored, Duration.ZERO));
             assertFalse(again.await(ofLost, LONG));

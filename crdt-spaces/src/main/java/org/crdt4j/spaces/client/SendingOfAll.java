@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import java.util.Optional;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.spaces.sync.SyncException;
@@ -120,9 +120,9 @@ final class SendingOfAll {
             isTimed = true;
             AtomicReference<@Nullable SendingOfAll> waiting = new AtomicReference<>(this);
             var unused = result.whenComplete((done, failure) -> waiting.set(null));
-client.after(timeout, () -> Optional.ofNullable(waiting.get()).ifPresent(SendingOfAll::giveUp));
-}
-}
+            client.after(timeout, () -> Optional.ofNullable(waiting.get()).ifPresent(SendingOfAll::giveUp));
+        }
+    }
 
     private void giveUp() {
         if (!hasAllParts) {

@@ -205,6 +205,22 @@ final class ConfirmOutcomesTest {
         });
     }
 
+    @Test
+    void aCancelledSendAllIsForgotten() {
+        var unused = workOffline();
+        WeakReference<Object> cancelled = cancel(waitingSendAll());
+        until(() -> {
+            System.gc();
+            return cancelled.get() == null;
+        });
+    }
+
+    private CompletableFuture<Void> waitingSendAll() {
+        CompletableFuture<Void> all = ann.spaces().sync().sendAll(Duration.ofDays(1));
+        until(() -> ann.cable().timers.stream().anyMatch(timer -> timer.delay().toDays() == 1));
+        return all;
+    }
+
     private static WeakReference<Object> cancel(CompletableFuture<Void> future) {
         future.cancel(false);
         return new WeakReference<>(future);

@@ -32,7 +32,7 @@ final class Assembly {
         if (needed > bytes.length) {
             int capacity = (int) Math.max(needed, Math.min(limit, 2L * bytes.length));
             if (capacity > FREE_BYTES) {
-                if (!memory.reserve(capacity - reserved, sender.mayWrite())) {
+                if (!memory.reserve(reserved, capacity, sender.mayWrite())) {
                     return false;
                 }
                 reserved = capacity;

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.memory.HeapBudget;
+import org.crdt4j.spaces.memory.UploadShares;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.threads.Workers;
 
@@ -41,6 +42,7 @@ public final class Links implements AutoCloseable {
     private final SocketEndpoint endpoint;
     private final Set<Link> open = ConcurrentHashMap.newKeySet();
     private final AtomicLong freeBytes;
+    private final long allBytes;
     private final long bytesForWriters;
 
     /* This starts no thread until it gets a task. */
@@ -64,6 +66,7 @@ public final class Links implements AutoCloseable {
         this.endpoint = endpoint;
         this.executor = executor;
         this.freeBytes = new AtomicLong(incompleteBytes);
+        this.allBytes = incompleteBytes;
         this.bytesForWriters = incompleteBytes / 2;
     }
 
@@ -96,8 +99,11 @@ public final class Links implements AutoCloseable {
         }
     }
 
-    boolean reserve(long bytes, boolean isWriter) {
-        long needed = isWriter ? bytes : bytes + bytesForWriters;
+    /** Lets a message grow to a capacity. Large messages leave an eighth of the memory to the others, unless a single one needs it. */
+    boolean reserve(long reserved, long capacity, boolean isWriter) {
+        long bytes = capacity - reserved;
+        long forOthers = UploadShares.isLarge(capacity) ? Math.max(0, Math.min(allBytes / 8, allBytes - capacity)) : 0;
+        long needed = bytes + (isWriter ? forOthers : bytesForWriters);
         return freeBytes.getAndUpdate(free -> free < needed ? free : free - bytes) >= needed;
     }
 
