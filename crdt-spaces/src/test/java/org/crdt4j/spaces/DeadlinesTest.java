@@ -22,6 +22,7 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.crdt4j.faults.DeadlineScenarios;
 import org.crdt4j.faults.Line;
+import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -434,5 +435,25 @@ final class DeadlinesTest extends DeadlineScenarios {
 
         assertEquals(1, inStore("customer/ann").set("cart").size());
         assertEquals(0, inStore("guest/1").set("cart").size());
+    }
+
+    @Test
+    void processThatInheritsRightsOfAnotherService_passesThemOn_andDeletesNothingUntilItOpensTheSpace()
+            throws InterruptedException {
+        try (Spaces first = processes.start(this::timed).spaces()) {
+            first.space("ann").set("cart").add("piano");
+            first.space("ann").boundedCounter("credit").increment(10);
+        }
+        Running heir = processes.start(this::withCarts);
+        var credit = processes.start(this::timed).space("ann").boundedCounter("credit");
+        assertTrue(credit.requestRights(1, Processes.LONG));
+        assertEquals(1, heir.spaces().stats().loads());
+
+        roundsUntilCartsExpire(heir);
+        assertTrue(credit.requestRights(10, Processes.LONG));
+        assertEquals(Set.of("piano"), inStore("ann").set("cart").snapshot());
+        assertEquals(List.of(), deadlinesOf("ann"));
+
+        assertEquals(Set.of(), heir.space("ann").set("cart").snapshot());
     }
 }

@@ -70,6 +70,7 @@ public final class Expiry implements Upkeep {
     private long pagesDueAt;
     private long lastOwnEvent;
     private boolean isDriven;
+    private boolean keepsObjects;
 
     /* whether any object has ever had leases or a time to live */
     private boolean hasExpiringData;
@@ -152,6 +153,11 @@ public final class Expiry implements Upkeep {
         if (ages != null) {
             ages.aged();
         }
+    }
+
+    /** Sets whether the rounds of the upkeep leave objects alone, although they have a time to live. */
+    public void keepObjects(boolean keeps) {
+        keepsObjects = keeps;
     }
 
     /** Returns whether an object with a time to live has a change whose age is not recorded. */
@@ -268,7 +274,7 @@ public final class Expiry implements Upkeep {
 
     private void keepNotes() {
         afterMessage();
-        if (rescue != null && now() >= pagesDueAt) {
+        if (rescue != null && !keepsObjects && now() >= pagesDueAt) {
             pagesDueAt = now() + NANOS_BETWEEN_PAGES;
             rescue.dropOldNotes();
         }
@@ -287,7 +293,7 @@ public final class Expiry implements Upkeep {
             contact.check(now);
         }
         for (Lifetime lifetime : lifetimes) {
-            if (contact.allows(now, lifetime.nanos)) {
+            if (!keepsObjects && contact.allows(now, lifetime.nanos)) {
                 lifetime.run(now, grace, most);
                 lifetime.recordIfDue(now, grace);
             }

@@ -91,4 +91,11 @@ public final class Housekeeping {
     public void setRightsRule(RightsRule rule) {
         state.identity().setRightsRule(rule);
     }
+
+    /** Sets whether the times to live apply only when the host calls {@code expire}, and not also before a digest. */
+    public void expireObjectsOnlyOnCall(boolean isOnCall) {
+        synchronized (lock.lock) {
+            parts.expiry().keepObjects(isOnCall);
+        }
+    }
 }

@@ -78,6 +78,7 @@ final class Visit {
                     || (reached.generation() == head.generation() && reached.position() < head.position())) {
                 throw new IllegalStateException("this process cannot read all changes of the space");
             }
+            loaded.open();
             loaded.expire();
             long left = ReplicaHost.of(loaded.replica()).housekeeping().millisUntilExpiry();
             long next = left == NEVER ? NEVER : marks.now() + left;

@@ -36,6 +36,7 @@ public final class Caller {
         LoadedSpace loaded = cache.acquire(space);
         INNERMOST.set(loaded);
         try {
+            loaded.open();
             return code.apply(loaded);
         } finally {
             INNERMOST.set(outer);

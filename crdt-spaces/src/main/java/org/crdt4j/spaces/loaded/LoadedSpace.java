@@ -135,6 +135,9 @@ public abstract class LoadedSpace extends Cached {
     private final AtomicInteger hints = new AtomicInteger();
     private volatile int hintsRead;
 
+    /* False while it is loaded only to answer a request for rights. It may then belong to another service, so our settings delete nothing. */
+    private volatile boolean isOpened = true;
+
     private volatile boolean isSucceeded;
     private volatile boolean hasLostConfirmedChanges;
 
@@ -148,7 +151,7 @@ public abstract class LoadedSpace extends Cached {
         unconfirmed = new Unconfirmed(replica, () -> context.changed.accept(this), this::edited, context.callbacks);
         deadline = context.deadlines == null ? null : new NextDeadline(context.deadlines, name, replica);
         if (deadline != null) {
-            unconfirmed.beforeWriter(deadline::update);
+            unconfirmed.beforeWriter(this::updateDeadline);
         }
     }
 
@@ -204,7 +207,7 @@ public abstract class LoadedSpace extends Cached {
             }
         }
         ReplicaHost.of(replica).log().loaded(read.changes == 0 ? Long.MAX_VALUE : read.lastMillis);
-        if (deadline != null && before == null && hasAllChanges()) { // an earlier copy may add newer changes
+        if (deadline != null && before == null && mayDelete()) { // an earlier copy may add newer changes
             deadline.afterLoad(context.store, read);
         }
         expire();
@@ -299,9 +302,38 @@ public abstract class LoadedSpace extends Cached {
         return isSucceeded && unconfirmed.isEmpty();
     }
 
+    private void updateDeadline() {
+        if (deadline != null && isOpened) {
+            deadline.update();
+        }
+    }
+
+    /** Keeps the settings of this process from deleting anything until {@link #open}. Must be called before the load. */
+    void leaveUnopened() {
+        isOpened = false;
+        ReplicaHost.of(replica).housekeeping().expireObjectsOnlyOnCall(true);
+    }
+
+    /** Records that this process uses the space itself, so that its times to live apply. */
+    public void open() {
+        if (!isOpened) {
+            isOpened = true;
+            ReplicaHost.of(replica).housekeeping().expireObjectsOnlyOnCall(false);
+            expire();
+        }
+    }
+
+    boolean isOpened() {
+        return isOpened;
+    }
+
+    private boolean mayDelete() {
+        return isOpened && hasAllChanges();
+    }
+
     /** Removes what has expired or is to be forgotten. */
     public void expire() {
-        if (hasAllChanges()) {
+        if (mayDelete()) {
             replica.expire();
             forget();
         }
@@ -309,7 +341,7 @@ public abstract class LoadedSpace extends Cached {
 
     /** Records the age of traces and removes the old ones, if the application has chosen to forget. */
     public void forget() {
-        if (hasAllChanges()) {
+        if (mayDelete()) {
             ReplicaHost.of(replica).housekeeping().forget(true);
         }
     }
@@ -437,7 +469,7 @@ public abstract class LoadedSpace extends Cached {
             if (events != null && events.readUpTo(read.head.position())) {
                 context.changed.accept(this);
             }
-            if (deadline != null && hasReadOwnCommits()) {
+            if (deadline != null && isOpened && hasReadOwnCommits()) {
                 deadline.afterRead(context.store, generation.number());
             }
             measureIfDue();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutionException;
@@ -77,6 +78,7 @@ public final class LoadedSpaces {
     private final LoadedSpace.Context context;
     private final List<Consumer<String>> replacementListeners = new CopyOnWriteArrayList<>();
     private final Set<String> densePrefixes = new CopyOnWriteArraySet<>();
+    private final Set<String> unopened = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile CompletableFuture<Void> lastRenewal = CompletableFuture.completedFuture(null);
 
@@ -137,6 +139,22 @@ public final class LoadedSpaces {
     /** Runs code on a space, which is loaded if necessary. The code must not keep the space. */
     public <R> R use(String space, Function<? super LoadedSpace, ? extends R> code) {
         return Caller.use(cache, space, code);
+    }
+
+    /** Like {@link #use}, for a space that may belong to another service: a load deletes nothing. One thread at a time calls it for a space. */
+    public <R> R useUnopened(String space, Function<? super LoadedSpace, ? extends R> code) {
+        LoadedSpace loaded;
+        unopened.add(space);
+        try {
+            loaded = cache.acquire(space);
+        } finally {
+            unopened.remove(space);
+        }
+        try {
+            return code.apply(loaded);
+        } finally {
+            cache.release(loaded);
+        }
     }
 
     /** Runs code, and returns a future for its changes and for the earlier changes of a space. */
@@ -392,6 +410,9 @@ public final class LoadedSpaces {
         public void load(LoadedSpace loaded, @Nullable LoadedSpace before, Runnable admit) {
             HeldLease held = leases.current(); // first, so that the read has all events of the identity
             String space = loaded.name();
+            if (before == null ? unopened.contains(space) : !before.isOpened()) {
+                loaded.leaveUnopened();
+            }
             Store.Head written = held.lastWritten(space);
             LogRead read = read(held, space, written);
             BooleanSupplier filling =

@@ -75,9 +75,9 @@ public final class RightsFetcher {
                 failure -> diagnostics.failed("a space cannot be loaded for a request of rights", failure));
     }
 
-    /* The application may hold the lock of the space for any time. */
+    /* The identity may have been that of another service. The application may hold the lock of the space for any time. */
     private void answerRequests(String space) {
-        byte[] unused = spaces.use(
+        byte[] unused = spaces.useUnopened(
                 space,
                 loaded -> ApplicationCode.call(() -> {
                     stranded.takeUnclaimed(loaded);
