@@ -124,14 +124,13 @@ final class Session implements QueuedSession {
     /* No message is quick, since nearly all call the authenticator or the access rule. */
     @Override
     public CompletableFuture<Void> enqueue(byte[] message, boolean mayRunHere) {
-        return CompletableFuture.supplyAsync(
-                        () -> {
-                            messageTaken = TAKEN;
-                            runAndServe(() -> take(message));
-                            return messageTaken;
-                        },
-                        queue)
-                .thenCompose(taken -> taken);
+        return TAKEN.thenComposeAsync(
+                unused -> {
+                    messageTaken = TAKEN;
+                    runAndServe(() -> take(message));
+                    return messageTaken;
+                },
+                queue);
     }
 
     /** Lets the message that is being handled count as unhandled until a future completes. */
