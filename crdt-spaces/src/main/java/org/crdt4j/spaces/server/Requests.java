@@ -87,15 +87,19 @@ final class Requests {
             Request request = new Request(hub, watch, sync, blocks);
             admitted.put(watch, request);
             session.keepMessageUntil(request.taken);
-            var unused = request.reply.whenComplete((reply, failure) -> session.executeHereIfIdle(() -> {
-                if (failure == null) {
-                    answer(watch, request, reply);
-                } else {
-                    failed(watch, failure);
-                }
-            }));
+            var unused = request.reply.whenComplete((reply, failure) -> session.executeHereIfIdle(
+                    failure == null ? () -> answer(watch, request, reply) : () -> failed(watch, failure),
+                    () -> endedAfterClosing(watch, failure)));
             request.begin();
         });
+    }
+
+    private void endedAfterClosing(Watch watch, @Nullable Throwable failure) {
+        if (failure instanceof Exchange.Decline declined) {
+            session.count(watch.space, declined.reason);
+        } else if (failure != null) {
+            hub.failed("space '" + watch.space + "' cannot be served now", failure);
+        }
     }
 
     private void answer(Watch watch, Request request, Exchange.Reply reply) {

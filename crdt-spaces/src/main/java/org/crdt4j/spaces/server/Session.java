@@ -359,9 +359,15 @@ final class Session implements QueuedSession {
         due.add(watch);
     }
 
-    /** Runs a step in the queue of this session, on the calling thread if the queue is idle. It may call the application. Thread-safe. */
-    void executeHereIfIdle(Runnable step) {
-        queue.executeHereIfIdle(() -> runAndServe(step));
+    /** Runs a step in the queue, or the other one if the connection is closed. An idle queue runs it on the calling thread. Thread-safe. */
+    void executeHereIfIdle(Runnable step, Runnable otherwise) {
+        queue.executeHereIfIdle(() -> {
+            if (isOver) {
+                otherwise.run();
+            } else {
+                runAndServe(step);
+            }
+        });
     }
 
     /** Returns a trigger, for any thread, that adds a step to the queue unless it is waiting there already. */
