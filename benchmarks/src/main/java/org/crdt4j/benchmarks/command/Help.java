@@ -13,14 +13,14 @@ final class Help {
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
           --page           measures and rewrites the page on performance, in about eight minutes; its parts for --only:
-                           updates, objects, nodes, libraries, cache, spaces, clients, editors, and keystrokes, which
-                           takes five more minutes and is measured only if it is named
+                           updates, objects, nodes, libraries, cache, spaces, clients, editors, and two that are
+                           measured only if they are named: confirmed (one more minute) and keystrokes (five)
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes
           --updates        one update through a replica (W12), beside 0.1.0; about four minutes
           --changes        one change of a large object (W13), beside 0.2.0; under five minutes
-          --network        nodes on loopback sockets (W11, and clusters beside JGroups), in under six minutes
+          --network        nodes on loopback sockets (W11, clusters, confirmed writes), in under six minutes
           --spaces         spaces on a private PostgreSQL, beside plain JDBC, in under 90 seconds; with --only million,
                            a million spaces in 256 MB of heap instead, in a few minutes
           --clients        clients of spaces over WebSockets, and history, in about a minute; needs PostgreSQL

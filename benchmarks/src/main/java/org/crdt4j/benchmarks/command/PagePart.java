@@ -16,6 +16,7 @@ enum PagePart {
     UPDATES(Section.UPDATES, Section.TEXT),
     OBJECTS(Section.OBJECTS, Section.STORAGE),
     NODES(Section.PAIR, Section.CLUSTER),
+    CONFIRMED(Section.CONFIRMED),
     LIBRARIES(Section.WORKLOADS),
     CACHE(Section.CACHE),
     SPACES(Section.SPACES),
@@ -45,7 +46,7 @@ enum PagePart {
 
     /** Returns whether a run without {@code --only} measures it. Such a run keeps the stored figures of the other parts. */
     boolean isMeasuredByDefault() {
-        return this != KEYSTROKES;
+        return this != KEYSTROKES && this != CONFIRMED;
     }
 
     List<Cell> cells(PerformancePage page) {
@@ -71,6 +72,7 @@ enum PagePart {
                         Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),
                         Probe.storage(OBJECT_COUNT).briefly(13));
             case NODES -> List.of(Probe.PAIRS.briefly(15), Probe.CLUSTERS.briefly(40));
+            case CONFIRMED -> List.of(Probe.CONFIRMED);
             case LIBRARIES -> List.of(Probe.SIZES.briefly(4));
             case CLIENTS -> List.of(Probe.CLIENTS);
             case EDITORS -> List.of(Probe.EDITORS);

@@ -94,7 +94,7 @@ final class Plan {
             case ELEMENTS -> bySize(measure, "size", sizes());
             case REPLICAS -> bySize(measure, "replicas", powers(3, isSmoke() ? 1 : 5));
             case VALUES -> bySize(measure, "bytes", isSmoke() ? new int[] {1 << 10} : kibibytes());
-            case HEAP, PAIR, CLUSTER, CLIENTS, SPACES, EDITORS, KEYSTROKES ->
+            case HEAP, PAIR, CLUSTER, CONFIRMED, CLIENTS, SPACES, EDITORS, KEYSTROKES ->
                 throw new IllegalStateException(measure.section() + " is measured by a separate program, not by JMH");
             case WORST -> worst(measure);
             case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));
@@ -303,6 +303,9 @@ final class Plan {
         }
         if (wantsOneOf(Measure.CLUSTER_IDLE)) {
             probes.add(Probe.CLUSTERS);
+        }
+        if (wantsOneOf(Measure.CONFIRMED_MEDIAN)) {
+            probes.add(Probe.CONFIRMED);
         }
     }
 

@@ -9,6 +9,7 @@ import org.crdt4j.benchmarks.delivery.BufferProbe;
 import org.crdt4j.benchmarks.editors.EditorsProbe;
 import org.crdt4j.benchmarks.editors.KeystrokesProbe;
 import org.crdt4j.benchmarks.network.ClusterProbe;
+import org.crdt4j.benchmarks.network.ConfirmProbe;
 import org.crdt4j.benchmarks.network.PairProbe;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.scale.ReplicaProbe;
@@ -53,10 +54,12 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     static final Probe CLIENTS = clients(List.of("paper", "reconnect", "relay", "crowd"));
 
     /** W11. */
-    static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 95);
+    static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 66);
     /** Clusters of several libraries. */
     static final Probe CLUSTERS = new Probe("clusters", ClusterProbe.class.getName(), List.of(), 240);
 
+    /** Writes that wait for a peer. */
+    static final Probe CONFIRMED = new Probe("confirmed writes", ConfirmProbe.class.getName(), List.of(), 50);
     /** Servers for editors: 2,000 and 20,000 pages, and 1,000 clients for ten seconds, in which Hocuspocus stores each document once. */
     static final Probe EDITORS = new Probe(
             "servers for editors", EditorsProbe.class.getName(), List.of("2000", "20000", "1000", "8", "5"), 100);

@@ -14,7 +14,7 @@ import org.crdt4j.benchmarks.report.Results;
 /** W11: measures two nodes on loopback sockets, unprotected, with a shared secret and with TLS, in turns with a plain socket. */
 public final class PairProbe {
 
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 2;
     private static final int UPDATES = 1_000_000;
     private static final int UPDATES_A_SECOND = 1_000;
     private static final int SECONDS = 5;

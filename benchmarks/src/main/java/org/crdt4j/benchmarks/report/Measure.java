@@ -5,6 +5,7 @@ import static org.crdt4j.benchmarks.report.Section.CACHE;
 import static org.crdt4j.benchmarks.report.Section.CHANGES;
 import static org.crdt4j.benchmarks.report.Section.CLIENTS;
 import static org.crdt4j.benchmarks.report.Section.CLUSTER;
+import static org.crdt4j.benchmarks.report.Section.CONFIRMED;
 import static org.crdt4j.benchmarks.report.Section.DELIVERY;
 import static org.crdt4j.benchmarks.report.Section.EDITORS;
 import static org.crdt4j.benchmarks.report.Section.ELEMENTS;
@@ -220,6 +221,8 @@ public enum Measure {
     CLUSTER_MEDIAN(CLUSTER, "cluster", "one change to all nodes, median", "cluster-p50", Target.absolute(10e6)),
     CLUSTER_P99(CLUSTER, "cluster", "one change to all nodes, p99", "cluster-p99", Target.absolute(50e6)),
     CLUSTER_BYTES(CLUSTER, "cluster", "bytes a change and receiver", "cluster-bytes", Target.absolute(150)),
+    CONFIRMED_MEDIAN(CONFIRMED, "confirmed", "a confirmed write, median", "confirmed-p50"),
+    CONFIRMED_RATE(CONFIRMED, "confirmed", "confirmed writes a second, 32 threads", "confirmed-rate"),
 
     CLIENTS_KEY_UP(CLIENTS, "paper", "a keystroke, sent", "clients-key-up", Target.absolute(100)),
     CLIENTS_KEY_DOWN(CLIENTS, "paper", "a keystroke, received", "clients-key-down"),

@@ -61,6 +61,19 @@ final class NetworkTables {
         return grid;
     }
 
+    /** One row per library, and the floor. */
+    static Grid confirmed(Results results) {
+        Grid grid = new Grid(1, List.of("", "one write, median", "writes a second, 32 threads"));
+        Comparison comparison = new Comparison(results.figures(Section.CONFIRMED));
+        for (String contender : comparison.contenders()) {
+            grid.add(List.of(
+                    Contenders.name(contender),
+                    cell(comparison, Measure.CONFIRMED_MEDIAN, 0, contender),
+                    cell(comparison, Measure.CONFIRMED_RATE, 0, contender)));
+        }
+        return grid;
+    }
+
     private static String cell(Comparison comparison, Measure measure, int size, String contender) {
         return comparison.rows().stream()
                 .filter(row -> row.measure() == measure && row.size() == size)

@@ -84,6 +84,7 @@ public final class RunPages {
         section(text, "Worst cases", plain(OwnTables.worst(result.results())));
         section(text, Section.PAIR.title() + " (W11)", plain(NetworkTables.pair(result.results())));
         section(text, Section.CLUSTER.title(), plain(NetworkTables.cluster(result.results())));
+        section(text, Section.CONFIRMED.title(), plain(NetworkTables.confirmed(result.results())));
         section(text, Section.SPACES.title(), plain(spaces(result.results()).targets()));
         section(text, Section.CLIENTS.title(), plain(clients(result.results()).targets()));
         for (Section section : tables(result)) {
@@ -140,6 +141,7 @@ public final class RunPages {
         append(text, "Worst cases", markdown(OwnTables.worst(result.results())));
         append(text, Section.PAIR.title() + " (W11)", markdown(NetworkTables.pair(result.results())));
         append(text, Section.CLUSTER.title(), markdown(NetworkTables.cluster(result.results())));
+        append(text, Section.CONFIRMED.title(), markdown(NetworkTables.confirmed(result.results())));
         append(text, Section.SPACES.title(), markdown(spaces(result.results()).targets()));
         append(text, Section.CLIENTS.title(), markdown(clients(result.results()).targets()));
         for (Section section : tables(result)) {

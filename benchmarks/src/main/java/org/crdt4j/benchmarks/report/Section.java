@@ -33,6 +33,8 @@ public enum Section {
     PAIR(Kind.NETWORK, "Two nodes on loopback sockets"),
     /** Larger clusters, compared with another library. */
     CLUSTER(Kind.NETWORK, "Clusters on loopback sockets"),
+    /** Writes that wait for a peer. */
+    CONFIRMED(Kind.NETWORK, "Writes that one of two peers has confirmed"),
     /** Clients of spaces, and history. */
     CLIENTS(Kind.CLIENTS, "Clients and history"),
     /** Spaces in a database. */

@@ -112,10 +112,10 @@ class PlanTest {
     }
 
     @Test
-    void keystrokes_areTheOnlyPartThatHasToBeNamed_andTakeAtMostFiveMinutes() throws BenchException {
+    void onlyTwoPartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
         for (PagePart part : PagePart.values()) {
             assertEquals(
-                    part != PagePart.KEYSTROKES,
+                    part != PagePart.KEYSTROKES && part != PagePart.CONFIRMED,
                     Request.parse(List.of("--page")).wants(part),
                     part::title);
             assertTrue(Request.parse(List.of("--page", "--only", part.title())).wants(part), part::title);
@@ -132,10 +132,10 @@ class PlanTest {
     }
 
     @Test
-    void network_isTwoPrograms_underSixMinutes() throws BenchException {
+    void network_isThreePrograms_underSixMinutes() throws BenchException {
         Plan plan = plan("--network");
         assertTrue(plan.steps().isEmpty());
-        assertEquals(List.of(Probe.PAIRS, Probe.CLUSTERS), plan.probes());
+        assertEquals(List.of(Probe.PAIRS, Probe.CLUSTERS, Probe.CONFIRMED), plan.probes());
         assertTrue(plan.seconds() < TEN_MINUTES * 0.6, () -> "it takes " + Durations.text(plan.seconds()));
         assertEquals(List.of(Probe.PAIRS), plan("--network", "--only", "w11").probes());
     }

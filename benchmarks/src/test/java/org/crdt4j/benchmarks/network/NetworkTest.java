@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonArray;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
@@ -41,6 +42,14 @@ class NetworkTest {
         ClusterProbe.measure(entries, 3, new ClusterMeter.Extent(5, 20, 0, 1));
         for (Measure measure : List.of(Measure.CLUSTER_MEDIAN, Measure.CLUSTER_P99)) {
             assertEquals(List.of("OURS", "JGROUPS"), contenders(entries, measure), measure::name);
+        }
+    }
+
+    @Test
+    void confirmedWrites_areMeasuredBesidePekkoAndABareRoundTrip() throws IOException {
+        JsonArray entries = ConfirmProbe.measure(Duration.ofMillis(10));
+        for (Measure measure : List.of(Measure.CONFIRMED_MEDIAN, Measure.CONFIRMED_RATE)) {
+            assertEquals(List.of("OURS", "PEKKO", "FLOOR"), contenders(entries, measure), measure::name);
         }
     }
 
