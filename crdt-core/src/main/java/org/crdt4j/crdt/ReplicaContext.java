@@ -92,6 +92,10 @@ public interface ReplicaContext extends EventSource {
     @InternalApi
     default void noteUnopposedWrite(HybridTimestamp time) {}
 
+    /** Notes that a read has kept about so many bytes of heap for the next one. Any thread may call this. */
+    @InternalApi
+    default void noteKeptBytes(long bytes) {}
+
     /** Returns whether some replica is known to forget the traces of removed data by their age. */
     @InternalApi
     default boolean hasForgotten() {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.crdt4j.map.KeyRole;
 import org.jspecify.annotations.Nullable;
 
@@ -19,17 +20,22 @@ final class Additions {
 
     /* whether the write leaves a whole outermost record; null if that record is not known */
     private @Nullable Boolean isWhole;
-    private @Nullable Field lasting;
-    private boolean hasAddedLater;
+    private Supplier<Optional<Field>> lasting = Optional::empty;
+    private Optional<Field> witness = Optional.empty();
     private int updates;
 
     void ofNested(List<Place> places, boolean isAdded) {
         places.forEach(place -> nested.put(place.names(), isAdded));
     }
 
-    /** Sets how the outermost record is written, given a field that only a deletion removes. */
-    void ofOutermost(boolean leavesWholeRecord, @Nullable Field lastingField) {
-        isWhole = leavesWholeRecord;
+    /** Lets the edits add the outermost record, because they leave it whole beside a deletion. */
+    void ofWholeRecord() {
+        isWhole = true;
+    }
+
+    /** Keeps the edits from adding the outermost record, given a way to find a field that only a deletion removes. */
+    void ofEditedRecord(Supplier<Optional<Field>> lastingField) {
+        isWhole = false;
         lasting = lastingField;
     }
 
@@ -40,7 +46,7 @@ final class Additions {
 
     /** Returns the field that has to show a concurrent deletion, because the edits have added other fields. */
     Optional<Field> witness() {
-        return Optional.ofNullable(hasAddedLater ? lasting : null);
+        return witness;
     }
 
     /** Returns the role of the dots that an edit gives to the field at a level of its path, or null if it gives none. */
@@ -53,9 +59,10 @@ final class Additions {
         } else {
             isAdded |= isTouch || level > 0 || (isWhole != null ? isWhole : needsDot(parent, field));
         }
-        boolean isLater = isAdded && level == 0 && lasting != null;
-        hasAddedLater |= isLater;
-        return isLater ? KeyRole.ADDED_LATER : isAdded ? KeyRole.WRITTEN : null;
+        if (isAdded && level == 0) {
+            witness = witness.or(lasting);
+        }
+        return !isAdded ? null : level == 0 && witness.isPresent() ? KeyRole.ADDED_LATER : KeyRole.WRITTEN;
     }
 
     /* A collection, a text or a flag that is changed by path stays beside a removal even when it is empty. */

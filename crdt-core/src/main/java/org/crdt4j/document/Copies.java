@@ -43,6 +43,11 @@ final class Copies {
         return isNote(field) ? field.name().substring(NOTE.length()) : null;
     }
 
+    /** Returns the name of a field, or the name of which it is the note. */
+    static String subjectOf(Field field) {
+        return isNote(field) && !field.name().equals(NOTE) ? field.name().substring(NOTE.length()) : field.name();
+    }
+
     private static Place noteOf(Place copy) {
         return copy.beside(noteOf(copy.lastName()));
     }

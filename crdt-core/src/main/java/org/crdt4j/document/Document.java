@@ -320,7 +320,15 @@ public final class Document
             return inOneDelta(edits);
         } finally {
             additions = null;
+            followed(store());
         }
+    }
+
+    /* A write of many fields is followed once. */
+    @InternalApi
+    @Override
+    protected DotMap<Field, KeyStore<FieldStore>> followed(DotMap<Field, KeyStore<FieldStore>> changed) {
+        return additions == null ? super.followed(changed) : changed;
     }
 
     /**
@@ -377,7 +385,8 @@ public final class Document
             return readKey(key, field -> query.apply(Document.<T>cast(liveOf(key, field))));
         }
         List<String> below = names.subList(1, names.size());
-        return readKey(new Field(name, Kind.DOCUMENT), field -> ((Document) field.live()).readAt(below, kind, query))
+        Field outer = new Field(name, Kind.DOCUMENT);
+        return readKey(outer, field -> ((Document) liveOf(outer, field)).readAt(below, kind, query))
                 .flatMap(answer -> answer);
     }
 
@@ -386,7 +395,7 @@ public final class Document
         if (live instanceof Document nested) {
             nested.hasOwnDot = hasDot(key);
         }
-        return live;
+        return nested(key, live);
     }
 
     /* Returns whether a field has been added and not removed since. Without that, only edits beside a removal keep it. */
@@ -398,8 +407,13 @@ public final class Document
         return role.isIn(store().get(field));
     }
 
-    boolean hasFieldWith(KeyRole role) {
-        return store().keys().stream().anyMatch(field -> has(field, role));
+    boolean hasWrittenField() {
+        for (Field field : store().keys()) {
+            if (has(field, KeyRole.WRITTEN)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean hasOneField() {
@@ -463,8 +477,7 @@ public final class Document
             return inOneDelta(() -> {
                 boolean wasWritten = kinds.stream().anyMatch(kind -> has(new Field(name, kind), KeyRole.WRITTEN));
                 kinds.forEach(kind -> removeKey(new Field(name, kind)));
-                if (wasWritten
-                        && !hasFieldWith(KeyRole.WRITTEN)) { // the removal of one field must not look like a deletion
+                if (wasWritten && !hasWrittenField()) { // the removal of one field must not look like a deletion
                     keys().stream()
                             .filter(this::hasDot)
                             .sorted()

@@ -17,6 +17,7 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.map.KeptReads;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
@@ -213,6 +214,11 @@ final class FieldForm {
             case FLAG -> Optional.of(((EnableWinsFlag) live).isEnabled());
             case DOCUMENT -> throw new IllegalStateException("a document is read with all its fields");
         };
+    }
+
+    /** Returns the size of a value for {@link KeptReads#count}. A nested document counts its own. */
+    long valuesIn(@Nullable Object value) {
+        return kind == Kind.DOCUMENT ? 1 : KeptReads.valuesIn(value);
     }
 
     boolean isNull(Object stored) {

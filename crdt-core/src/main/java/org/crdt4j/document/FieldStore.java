@@ -19,6 +19,7 @@ import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.map.KeptReads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param content the store of the type that belongs to the kind
  */
 @InternalApi
-public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<FieldStore>, Reissuable<FieldStore> {
+public record FieldStore(Kind kind, DotStore<?> content)
+        implements DotStore<FieldStore>, Reissuable<FieldStore>, KeptReads.Wrapper {
 
     /** Creates a store. */
     public FieldStore {

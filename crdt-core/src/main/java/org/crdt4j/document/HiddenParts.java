@@ -6,10 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiConsumer;
+import java.util.Set;
 import java.util.function.Predicate;
-import org.crdt4j.causality.DotMap;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeptReads;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the outermost nested records and items that a record leaves out. Takes time for the whole document. */
@@ -21,6 +20,9 @@ final class HiddenParts {
             return new Path(places.get(0).names(), Kind.DOCUMENT);
         }
     }
+
+    private static final int MAX_VISITED = 64;
+    private static final KeptReads.Reader<Field, Boolean> SEARCH = (result, changed) -> result;
 
     private final Document root;
     private final List<Part> found = new ArrayList<>();
@@ -58,25 +60,20 @@ final class HiddenParts {
                         .forEach(part -> part.places.forEach(place -> place.removeOnly(Kind.DOCUMENT)));
     }
 
-    /** Returns whether a nested document without a dot has content, which is much quicker to find out than the parts. */
-    @SuppressWarnings("unchecked") // the store of a nested document
-    static boolean mayHaveRemainders(DotMap<Field, KeyStore<FieldStore>> store) {
-        boolean[] isFound = {false};
-        store.forEach(new BiConsumer<Field, KeyStore<FieldStore>>() {
-            private boolean isRemoved;
-
-            @Override
-            public void accept(Field field, KeyStore<FieldStore> key) {
-                boolean isInRemoved = isRemoved;
-                isFound[0] |= isInRemoved && !key.alive().isEmpty();
-                if (field.kind() == Kind.DOCUMENT && !isFound[0]) {
-                    isRemoved |= key.alive().isEmpty();
-                    ((DotMap<Field, KeyStore<FieldStore>>) key.child().content()).forEach(this);
-                    isRemoved = isInRemoved;
-                }
-            }
-        });
-        return isFound[0];
+    /** Returns whether a nested document lacks its dot. In a long list, this visits only what has changed since the last call. */
+    static boolean mayHaveRemainders(Document document) {
+        Predicate<Field> isSuspect = field -> field.kind() == Kind.DOCUMENT
+                && document.field(field).orElse(null) instanceof Document nested
+                && (nested.lacksDot() || mayHaveRemainders(nested));
+        Set<Field> all = document.frozenStore().keys();
+        return all.size() <= MAX_VISITED
+                ? all.stream().anyMatch(isSuspect)
+                : document.keptReads()
+                        .read(
+                                document.frozenStore(),
+                                SEARCH,
+                                (earlier, changed) -> (Boolean.FALSE.equals(earlier) ? changed : all)
+                                        .stream().anyMatch(isSuspect));
     }
 
     private void inRecord(List<Component> components, List<List<String>> paths) {

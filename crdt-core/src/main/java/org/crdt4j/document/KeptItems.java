@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shown items of a list that {@linkplain MergeById merges by id}, as {@link KeptReads} keeps them.
+ * The shown items of a list that {@linkplain MergeById merges by id}, as {@link org.crdt4j.map.KeptReads} keeps them.
  *
  * @param items the items in their order
  * @param positions the index of each item, by its name
@@ -38,7 +38,18 @@ record KeptItems(SharedList items, Map<String, Integer> positions) {
                 items.add(item);
             }
         }
+        list.keptReads().count(earlier == null ? items.size() : changed.size());
         return new KeptItems(SharedList.of(items), positions);
+    }
+
+    /** Returns these items with a placeholder for each changed one. */
+    KeptItems without(Set<Field> changed) {
+        SharedList rest = items;
+        for (Field field : changed) {
+            Integer position = field.kind() == Kind.DOCUMENT ? positions.get(field.name()) : null;
+            rest = position == null ? rest : rest.with(position, Read.None.ABSENT);
+        }
+        return new KeptItems(rest, positions);
     }
 
     private @Nullable Object itemWith(String name) {

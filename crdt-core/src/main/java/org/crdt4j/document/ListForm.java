@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.map.KeptReads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the name of the item's component that is the id
  * @param advice names the list in refusals and in the log
  */
-record ListForm(FieldForm item, String id, Advice advice) implements CompoundForm {
+record ListForm(FieldForm item, String id, Advice advice) implements CompoundForm, KeptReads.Reader<Field, KeptItems> {
 
     private static final List<Kind> FORMER_KINDS = List.of(Kind.MOVABLE_LIST, Kind.LIST, Kind.REGISTER);
 
@@ -59,8 +61,11 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         }
         if (lists.size() == 1 && values.isEmpty() && !item.hasMutableValues()) {
             Document list = (Document) lists.get(0);
-            KeptItems kept =
-                    KeptReads.of(list, this, (earlier, changed) -> KeptItems.of(list, form, depth, earlier, changed));
+            KeptItems kept = list.keptReads()
+                    .read(
+                            list.frozenStore(),
+                            this,
+                            (earlier, changed) -> KeptItems.of(list, form, depth, earlier, changed));
             if (!kept.items().isEmpty() && !item.hasMutableValues()) { // this read may have met the first mutable item
                 return new Read.Value(Collections.unmodifiableList(kept.items()));
             }
@@ -71,6 +76,11 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
                 .map(Read::orNull)
                 .filter(Objects::nonNull)
                 .toList()));
+    }
+
+    @Override
+    public KeptItems without(KeptItems kept, Set<Field> fields) {
+        return kept.without(fields);
     }
 
     private Map<String, Read> itemsOf(ItemForm form, List<Object> lists, int depth) {

@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.crdt4j.error.CrdtException;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.map.KeptReads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,31 +22,58 @@ import org.jspecify.annotations.Nullable;
  * @param values the form of the fields
  * @param isQuantities whether the values are counters, of which only the positive ones are shown
  */
-record MapForm(KeyForm keys, FieldForm values, boolean isQuantities) {
+record MapForm(KeyForm keys, FieldForm values, boolean isQuantities)
+        implements KeptReads.Reader<Field, Map<Object, Object>> {
 
     /** Returns the entries in the order of their keys, which is the same at all replicas. Refused records are left out. */
     Map<Object, Object> read(List<Document> documents, String where, int depth) {
         if (documents.size() == 1 && !values.hasMutableValues()) {
-            Map<Object, Object> kept = KeptReads.of(
-                    documents.get(0),
+            KeptReads reads = documents.get(0).keptReads();
+            Map<Object, Object> kept = reads.read(
+                    documents.get(0).frozenStore(),
                     this,
-                    (earlier, changed) -> read(documents, where, depth, earlier == null ? Map.of() : earlier, changed));
+                    (earlier, changed) -> read(
+                            documents,
+                            where,
+                            depth,
+                            earlier == null ? Map.of() : earlier,
+                            value -> reads.count(1 + values.valuesIn(value))));
             if (!values.hasMutableValues()) { // this read may have met the first mutable value
                 return kept;
             }
         }
-        return read(documents, where, depth, Map.of(), Set.of());
+        return read(documents, where, depth, Map.of(), value -> {});
+    }
+
+    /* The map is copied once between two reads. A concurrent reader of that copy reads the keys again that it misses. */
+    @Override
+    public Map<Object, Object> without(Map<Object, Object> entries, Set<Field> fields) {
+        if (keys.form().conversion() != null) {
+            return Map.of(); // finding such a key would run the constructor of a value class
+        }
+        Map<Object, Object> rest = entries instanceof ConcurrentHashMap ? entries : new ConcurrentHashMap<>(entries);
+        try {
+            fields.forEach(field -> List.of(field.name(), Copies.subjectOf(field))
+                    .forEach(name -> keys.keyOf(name, name).ifPresent(rest::remove)));
+            return rest;
+        } catch (CrdtException | ArithmeticException unfit) {
+            return Map.of(); // the next read reports such a key
+        }
     }
 
     private Map<Object, Object> read(
-            List<Document> documents, String where, int depth, Map<Object, Object> earlier, Set<Field> changed) {
-        Set<String> changedNames = KeptReads.namesOf(changed);
+            List<Document> documents,
+            String where,
+            int depth,
+            Map<Object, Object> earlier,
+            Consumer<@Nullable Object> onNew) {
         Map<Object, Object> entries = new LinkedHashMap<>();
         for (Object key : keysIn(documents, where)) {
-            List<String> names = keys.namesOf(key);
-            Object kept = Collections.disjoint(changedNames, names) ? earlier.get(key) : null;
-            Object value =
-                    kept != null ? kept : values.read(documents, names, depth).orNull();
+            Object value = earlier.get(key);
+            if (value == null) {
+                value = values.read(documents, keys.namesOf(key), depth).orNull();
+                onNew.accept(value);
+            }
             if (value != null && isShown(value)) {
                 entries.put(key, value);
             }

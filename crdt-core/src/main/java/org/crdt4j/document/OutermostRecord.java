@@ -3,7 +3,6 @@ package org.crdt4j.document;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.map.KeyStore;
@@ -61,23 +60,28 @@ final class OutermostRecord {
 
     private void compare(Read before, Object after, WritePlan plan) {
         policy.compare(ROOT, before, after, plan);
-        if (root.isVacant() || Remainders.isDeleted(root)) {
-            plan.additions.ofOutermost(true, null);
+        if (plan.purpose == WritePlan.Purpose.TRIAL) {
+            return;
+        } else if (root.isVacant() || Remainders.isDeleted(root)) {
+            plan.additions.ofWholeRecord();
             if (!root.isVacant() && !plan.isEmpty()) {
                 plan.add(() -> rule.rewriteRegisters(root, ROOT));
             }
         } else if (rule.leftBy(List.of(root), before, after).isPresent()) {
-            plan.additions.ofOutermost(true, null);
+            plan.additions.ofWholeRecord();
             addNestedDocumentsAgain(after, plan);
         } else if (!plan.isEmpty()) {
-            plan.additions.ofOutermost(false, new Presence(policy).lastingFieldIn(root));
+            plan.additions.ofEditedRecord(() -> new Presence(policy).lastingFieldIn(root));
             Optional<Field> needed = new NeededValues(policy).unchangedField(root, before, after);
-            plan.afterUpdates(() -> Stream.of(plan.additions.witness(), needed)
-                    .flatMap(Optional::stream)
-                    .distinct()
-                    .forEach(root::markSeen));
+            plan.afterUpdates(() -> {
+                needed.ifPresent(root::markSeen);
+                plan.additions
+                        .witness()
+                        .filter(field -> !field.equals(needed.orElse(null)))
+                        .ifPresent(root::markSeen);
+            });
         }
-        if (plan.purpose == WritePlan.Purpose.REPLACEMENT && HiddenParts.mayHaveRemainders(root.frozenStore())) {
+        if (plan.purpose == WritePlan.Purpose.REPLACEMENT && HiddenParts.mayHaveRemainders(root)) {
             plan.add(() -> HiddenParts.clearRemainders(policy, root));
         }
         new Presence(policy).ensureIn(root, plan);

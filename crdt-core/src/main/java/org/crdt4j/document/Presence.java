@@ -3,6 +3,7 @@ package org.crdt4j.document;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.crdt4j.map.KeyRole;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,15 @@ record Presence(Policy<?> policy) {
 
     /** Lets the edits of a write add an empty field if they leave none, or if concurrent writes could each remove some of the rest. */
     void ensureIn(Document root, WritePlan plan) {
+        if (policy.components().stream()
+                .anyMatch(component -> !component.mayBeCleared()
+                        && root.has(
+                                new Field(
+                                        component.storedName(),
+                                        component.field().kind()),
+                                KeyRole.WRITTEN))) {
+            return;
+        }
         long before = removableIn(root);
         boolean changes = !plan.isEmpty();
         plan.afterUpdates(() -> {
@@ -63,14 +73,13 @@ record Presence(Policy<?> policy) {
 
     /** Returns whether the register of a component has to stay when the write of a record clears it. */
     boolean dependsOn(Component component, Document root) {
-        Field lasting = lastingFieldIn(root);
+        Field lasting = lastingFieldIn(root).orElse(null);
         return (component.equals(firstRegisterIn(root)) && !hasLastingField(root))
                 || component.fieldsIn(root).anyMatch(field -> field.equals(lasting));
     }
 
-    /** Returns a field with which the record was written, and which no write of the record removes; null if there is none. */
-    @Nullable
-    Field lastingFieldIn(Document root) {
+    /** Returns a field with which the record was written, and which no write of the record removes. */
+    Optional<Field> lastingFieldIn(Document root) {
         Stream<Component> staying = Stream.concat(
                 policy.components().stream()
                         .filter(component -> !component.mayBeCleared())
@@ -79,8 +88,7 @@ record Presence(Policy<?> policy) {
                 policy.components().stream().filter(Presence::isEmptiedRegister));
         return Stream.concat(Stream.of(MARK), staying.flatMap(component -> component.fieldsIn(root)))
                 .filter(field -> root.has(field, KeyRole.WRITTEN))
-                .findFirst()
-                .orElse(null);
+                .findFirst();
     }
 
     private static boolean isEmptiedRegister(Component component) {

@@ -2,20 +2,21 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.map.KeptReads;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the records of a policy from documents, and {@linkplain KeptReads keeps} the last one of each. Thread-safe. */
-final class RecordReader {
+final class RecordReader implements KeptReads.Reader<Field, RecordReader.Built> {
 
     /* The values are those of the components before Kotlin's defaults. */
-    private record Built(List<Read> values, Read record) {}
+    record Built(List<Read> values, Read record) {}
 
     private final Policy<?> policy;
     private final RecordType description;
@@ -40,29 +41,45 @@ final class RecordReader {
                     + ": make a record that contains itself Optional there");
         }
         if (documents.size() != 1) {
-            return build(documents, depth, null, Set.of()).record;
+            return build(documents, depth, null).record;
         }
         boolean[] isNew = {false};
-        Built kept = KeptReads.of(documents.get(0), this, (earlier, changed) -> {
+        KeptReads reads = documents.get(0).keptReads();
+        Built kept = reads.read(documents.get(0).frozenStore(), this, (earlier, changed) -> {
             isNew[0] = true;
-            return build(documents, depth, earlier, changed);
+            Built built = build(documents, depth, earlier);
+            for (int index = 0; index < built.values.size(); index++) {
+                if (earlier == null || earlier.values.get(index) == Read.None.ABSENT) {
+                    reads.count(policy.components()
+                            .get(index)
+                            .field()
+                            .valuesIn(built.values.get(index).orNull()));
+                }
+            }
+            return built;
         });
         boolean isUsable = isNew[0] || !(isMutable || kept.record instanceof Read.Refused);
-        return isUsable ? kept.record : build(documents, depth, kept, Set.of()).record;
+        return isUsable ? kept.record : build(documents, depth, kept).record;
     }
 
-    private Built build(List<Document> documents, int depth, @Nullable Built earlier, Set<Field> changed) {
+    @Override
+    public Built without(Built built, Set<Field> fields) {
+        List<Read> values = new ArrayList<>(built.values);
+        for (Field field : fields) {
+            policy.ownersOf(new Field(Copies.subjectOf(field), field.kind()))
+                    .forEach(owner -> values.set(policy.components().indexOf(owner), Read.None.ABSENT));
+        }
+        return new Built(values, Read.None.ABSENT);
+    }
+
+    private Built build(List<Document> documents, int depth, @Nullable Built earlier) {
         List<Component> components = policy.components();
-        Set<String> changedNames = KeptReads.namesOf(changed);
         Read[] values = new Read[components.size()];
         for (int index = 0; index < values.length; index++) {
             Component component = components.get(index);
-            boolean isKept = earlier != null
-                    && !(earlier.values.get(index) instanceof Read.Refused)
-                    && !component.field().hasMutableValues()
-                    && Collections.disjoint(changedNames, component.storedNames());
-            values[index] = earlier != null && isKept
-                    ? earlier.values.get(index)
+            Read known = earlier == null ? Read.None.ABSENT : earlier.values.get(index);
+            values[index] = known instanceof Read.Value && !component.field().hasMutableValues()
+                    ? known
                     : component.unlessHidden(component.read(documents, depth));
             if (component.field().hasMutableValues()) {
                 isMutable = true;

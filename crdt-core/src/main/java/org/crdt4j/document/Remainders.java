@@ -4,7 +4,6 @@ package org.crdt4j.document;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.crdt4j.map.KeyRole;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +35,7 @@ record Remainders(Policy<?> policy) {
 
     /** Returns whether a removal has taken the fields with which the outermost record was written, beside an edit. */
     static boolean isDeleted(Document root) {
-        return !root.hasFieldWith(KeyRole.WRITTEN) && !root.keys().stream().allMatch(root::hasDot);
+        return !root.hasWrittenField() && !root.keys().stream().allMatch(root::hasDot);
     }
 
     /** Returns whether a removal has taken the addition of a nested record. */

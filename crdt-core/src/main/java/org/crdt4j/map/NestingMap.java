@@ -51,7 +51,13 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
      * dot and leaves what the earlier update wrote. So content that was not removed keeps a key present too.
      *
      * A child is a short-lived view: it exists for one query or one update, whose deltas it collects. If the update throws, nothing changes
-     * except that some event numbers are never used. */
+     * except that some event numbers are never used.
+     */
+
+    /* Only the outermost object has kept reads. A child finds its own through the map and the key that it belongs to. */
+    private transient @Nullable KeptReads kept;
+    private transient @Nullable NestingMap<?, ?, ?, ?, ?> outer;
+    private transient @Nullable Object keyInOuter;
 
     /**
      * Creates an object over a store.
@@ -154,7 +160,7 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         KeyStore<S> entry = store().get(key);
         return entry == null || !isAlive(key, entry)
                 ? Optional.empty()
-                : Optional.of(query.apply(child(key, entry.child())));
+                : Optional.of(query.apply(nested(key, child(key, entry.child()))));
     }
 
     /**
@@ -236,7 +242,7 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         T updated = within(typeOf(key).over(update, before == null ? typeOf(key).bottomStore() : before.child()));
         Causal<S> childDelta;
         try {
-            childDelta = updated.inOneDelta(() -> mutators.accept(updated));
+            childDelta = updated.inOneDelta(() -> mutators.accept(nested(key, updated)));
             if (store().get(key) != before) {
                 throw new IllegalStateException(
                         "key " + key + " was changed within its own update: use the child that is given");
@@ -324,7 +330,60 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return removeAll();
     }
 
+    /** Returns a child that keeps its reads in those of this map. */
+    @InternalApi
+    protected final <N> N nested(K key, N child) {
+        if (child instanceof NestingMap<?, ?, ?, ?, ?> map) {
+            map.outer = this;
+            map.keyInOuter = key;
+        }
+        return child;
+    }
+
+    /** Returns what is kept of the reads of this map. */
+    @InternalApi
+    public final KeptReads keptReads() {
+        if (outer != null && keyInOuter != null) {
+            return outer.keptReads().within(outer.frozenStore(), keyInOuter);
+        } else if (kept == null) {
+            kept = new KeptReads(replicaContext());
+        }
+        return kept;
+    }
+
+    /** Lets this copy of an object use the kept reads of the original. */
+    @InternalApi
+    public final void shareKeptReads(NestingMap<?, ?, ?, ?, ?> original) {
+        kept = original.keptReads();
+    }
+
+    /** Frees the kept reads. */
+    @InternalApi
+    public final void dropKeptReads() {
+        if (kept != null) {
+            kept.clear();
+        }
+    }
+
+    /** Drops the kept reads of what has changed, and returns the new store. */
+    @InternalApi
+    @SuppressWarnings("ReferenceEquality") // a copy has another context, and its changes may be discarded
+    protected DotMap<K, KeyStore<S>> followed(DotMap<K, KeyStore<S>> changed) {
+        if (kept != null && kept.owner == replicaContext() && !kept.isEmpty()) {
+            frozenStore();
+            kept.follow(changed);
+        }
+        return changed;
+    }
+
+    @InternalApi
+    @Override
+    protected void emptied() {
+        followed(store());
+    }
+
     private void reportKey(K key, @Nullable KeyStore<S> before, @Nullable KeyStore<S> after) {
+        followed(store());
         if (isObserved()) {
             MapChange.Collector<K, Optional<C>> changes = new MapChange.Collector<>();
             compare(key, before, after, changes);
@@ -336,13 +395,13 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     protected final DotMap<K, KeyStore<S>> join(
             DotMap<K, KeyStore<S>> mine, DotMap<K, KeyStore<S>> theirs, JoinScope scope) {
         if (!isObserved()) {
-            return mine.join(theirs, scope);
+            return followed(mine.join(theirs, scope));
         }
         MapChange.Collector<K, Optional<C>> changes = new MapChange.Collector<>();
         DotMap<K, KeyStore<S>> joined =
                 mine.join(theirs, scope, (key, before, after) -> compare(key, before, after, changes));
         report(reportOrNull(changes.change()));
-        return joined;
+        return followed(joined);
     }
 
     @Override
@@ -406,12 +465,12 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     @InternalApi
     @Override
     protected final DotMap<K, KeyStore<S>> compact(DotMap<K, KeyStore<S>> present, Stability stability, Owner editor) {
-        return stability.compactRows(present, editor, (key, entry) -> {
+        return followed(stability.compactRows(present, editor, (key, entry) -> {
             T compacted = child(key, entry.child());
             compacted.compact(stability);
-            S kept = storeOf(compacted);
-            return kept == entry.child() ? entry : new KeyStore<>(entry.alive(), kept);
-        });
+            S rest = storeOf(compacted);
+            return rest == entry.child() ? entry : new KeyStore<>(entry.alive(), rest);
+        }));
     }
 
     @InternalApi

@@ -37,7 +37,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     /**
      * Returns the document as a record, by the policy of its annotations. Parts that have not changed since the last read are the same objects, unless they are mutable.
      *
-     * <p>For this, each stored record, list and map keeps what at most two classes have last read from it, with that version of its fields. A
+     * <p>For this, each stored record, list and map keeps what at most two classes have last read from it, until that part changes. A
      * class with a mutable part, such as an {@code ArrayList} or a {@code var} of Kotlin, is built again by each read. After a change of a map,
      * the next read visits all of its keys.
      *
@@ -66,22 +66,20 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Returns whether the document has a field at this replica. It has none before its first write and after {@link #delete}. It has one after
-     * the write of any record.
+     * Returns whether the document has a field at this replica. It has none before its first write and after {@link #delete}. It has one after the write of any record, and after an edit beside a deletion, even if {@link #find} is empty.
      */
     public boolean exists() {
         return object.read(document -> !document.isVacant());
     }
 
     /** Like {@link #read(Class)}, but empty if the document does not {@linkplain #exists exist}. It is also empty if one replica has
-     * deleted the document while another changed the record, and the constructor refuses what is left. */
+     * deleted the document while another changed the record, and what is left is no whole record. */
     public <R extends Record> Optional<R> find(Class<R> type) {
         return object.read(document -> document.findAny(type));
     }
 
     /**
-     * Returns the nested records and the items that reading leaves out, because their constructors refuse them or a removal has left only a part. A write of the enclosing
-     * record keeps them. Takes time for the whole record.
+     * Returns the nested records and the items that reading leaves out, because their constructors refuse them or a removal has left only a part. Writes keep them, except that {@link #write(Record)} clears what a removal has left. Takes time for the whole record.
      *
      * @param type the record or Kotlin data class of the document
      * @return the reason for each part, by the path of its field; the wording of a reason may change
@@ -122,7 +120,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @param record the new content
      * @throws IllegalArgumentException if the record cannot be used, see {@link Policy}, or has a null where none is allowed, or if the
      * codec does not know the class of a value; nothing is written
-     * @throws IllegalStateException if it would replace a {@linkplain #hiddenParts(Class) hidden part} that lacks a value; nothing is written
+     * @throws IllegalStateException if it would replace a {@linkplain #hiddenParts(Class) hidden part} of a newer version; nothing is written
      * @throws ArithmeticException if a counter would overflow; other components may have been written
      */
     public void write(Record record) {

@@ -15,11 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
+import org.crdt4j.replica.host.Housekeeping;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.inspect.HeapSize;
 import org.junit.jupiter.api.Test;
 
 /** A read builds only what has changed since the last one, and has the same result as a first read. */
@@ -195,5 +199,75 @@ final class KeptRecordsTest extends TwoWriters {
             case 5 -> album.at("tags").add("t" + id);
             default -> album.at("songs", String.valueOf(id), "plays").assign(random.nextInt(4) - 1);
         }
+    }
+
+    @Test
+    void editAmongFiveThousandItems_allocatesLessThan100Kilobytes() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        ann.write(Album.of(5_000));
+        long bytes = IntStream.range(0, 6)
+                .mapToLong(index -> {
+                    long before = threads.getCurrentThreadAllocatedBytes();
+                    ann.update(Album.class, it -> it.played(index));
+                    return threads.getCurrentThreadAllocatedBytes() - before;
+                })
+                .min()
+                .orElseThrow();
+
+        assertTrue(bytes < 100_000, () -> bytes + " bytes");
+    }
+
+    @Test
+    void removedContent_isNotKept_whereverTheRemovalComesFrom() {
+        Song large = new Song(99, "la".repeat(500_000), 0);
+        Album small = Album.of(30);
+        List<Song> songs = new ArrayList<>(small.songs());
+        songs.add(large);
+        Album full = new Album(large.title(), songs, Map.of("c", large), Set.of(large.title()));
+        List<Runnable> removals = List.of(
+                () -> ann.write(small),
+                () -> dublin.update(
+                        transaction -> transaction.document("shared").write(small)),
+                () -> ann.update(it -> List.of("name", "songs", "bonus", "tags")
+                        .forEach(name -> it.at(name).remove())),
+                ann::delete);
+        for (Runnable removal : removals) {
+            ann.write(full);
+            assertAgreeOn(full);
+
+            removal.run();
+            exchange();
+
+            for (Replica replica : List.of(dublin, madrid)) {
+                Housekeeping host = ReplicaHost.of(replica).housekeeping(); // its heap includes the recent messages
+                long withReads = host.heap();
+                host.dropKeptReads();
+                long heap = withReads
+                        - host.heap()
+                        + HeapSize.ofValue(replica.document("shared").read(Document::frozenStore));
+                assertTrue(heap < 500_000, () -> heap + " bytes after removal " + removals.indexOf(removal));
+            }
+        }
+    }
+
+    @Test
+    void keptRecords_areCountedAndCanBeDropped_alsoInAMapOfDocuments() {
+        bothHave(Album.of(300));
+        var albums = madrid.mapOf("albums", Document.type());
+        albums.update("a", it -> it.write(Album.of(300)));
+        Supplier<List<Album>> read = () -> List.of(
+                bob.read(Album.class),
+                albums.read("a", it -> it.read(Album.class)).orElseThrow());
+        Housekeeping host = ReplicaHost.of(madrid).housekeeping();
+        List<Album> first = read.get();
+        assertSame(first.get(1), read.get().get(1));
+        long counted = host.takeKeptBytes();
+        long heap = host.heap();
+
+        host.dropKeptReads();
+
+        long freed = heap - host.heap();
+        assertTrue(freed > 600 * 24 && freed <= counted, () -> freed + " bytes freed, " + counted + " counted");
+        assertEquals(first, read.get());
     }
 }

@@ -6,6 +6,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.RightsRule;
+import org.crdt4j.map.NestingMap;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.compaction.TraceWarning;
 import org.crdt4j.replica.inspect.HeapSize;
@@ -33,6 +34,23 @@ public final class Housekeeping {
     /** Measures the heap that the replica's data takes, without its listeners and its fixed parts. Visits all of it, under the lock. */
     public long heap() {
         return lock.reading(() -> HeapSize.of(state));
+    }
+
+    /** Returns an estimate of the heap that reads of records have kept since the last call. */
+    public long takeKeptBytes() {
+        return state.keptBytes().get() == 0 ? 0 : state.keptBytes().getAndSet(0);
+    }
+
+    /** Frees the records that reads have kept. Visits all objects, under the lock. */
+    public void dropKeptReads() {
+        lock.reading(() -> {
+            state.objects().all().forEach(entry -> {
+                if (entry.crdt() instanceof NestingMap<?, ?, ?, ?, ?> map) {
+                    map.dropKeptReads();
+                }
+            });
+            return true;
+        });
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.map.KeptReads;
 import org.crdt4j.platform.PerClass;
 import org.crdt4j.platform.Reflection;
 import org.crdt4j.replica.store.ReplicaSettings;
@@ -171,7 +172,7 @@ public final class HeapSize {
     }
 
     private static Shape shapeOf(Class<?> type) {
-        if (isAnyOf(type, Enum.class, Codec.class, CrdtType.class, ReplicaSettings.class)
+        if (isAnyOf(type, Enum.class, Codec.class, CrdtType.class, ReplicaSettings.class, KeptReads.Reader.class)
                 || Reflection.isGenerated(type)) {
             return new Shape(Kind.SHARED, 0, List.of());
         } else if (type.isArray()) {

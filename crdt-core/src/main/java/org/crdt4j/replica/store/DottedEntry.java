@@ -18,6 +18,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.map.NestingMap;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
@@ -161,10 +162,17 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     @Override
     @SuppressWarnings("unchecked")
     public ObjectEntry<T, Causal<S>, C> copy(ReplicaContext context) {
-        T copied = hold(live -> live instanceof ExpiringMap<?, ?> map
-                ? (T) map.copyIn(context)
-                : causalType().over(context, live.frozenStore()));
+        T copied =
+                hold(live -> live instanceof ExpiringMap<?, ?> map ? (T) map.copyIn(context) : copyOf(live, context));
         return new DottedEntry<>(name(), causalType(), copied, context);
+    }
+
+    private T copyOf(T live, ReplicaContext context) {
+        T copied = causalType().over(context, live.frozenStore());
+        if (copied instanceof NestingMap<?, ?, ?, ?, ?> map) {
+            map.shareKeptReads((NestingMap<?, ?, ?, ?, ?>) live);
+        }
+        return copied;
     }
 
     @Override

@@ -164,6 +164,11 @@ public class ObjectContext implements ReplicaContext, Tentative {
     }
 
     @Override
+    public void noteKeptBytes(long bytes) {
+        state.keptBytes().addAndGet(bytes);
+    }
+
+    @Override
     public boolean hasForgotten() {
         return state.hasForgotten();
     }

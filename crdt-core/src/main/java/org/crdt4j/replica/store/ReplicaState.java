@@ -2,6 +2,7 @@
 package org.crdt4j.replica.store;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.MutableCausalContext;
@@ -26,6 +27,7 @@ public final class ReplicaState {
      * I4 if the version covers a retirement, it covers the retired replica up to the event that the retirement names. */
 
     private final ReplicaSettings settings;
+    private final AtomicLong keptBytes = new AtomicLong();
     private final LocalIdentity identity;
     private final ObjectStore objects;
     private final Visibility visibility;
@@ -115,6 +117,11 @@ public final class ReplicaState {
     /** Returns how far the traces of removed data may have been dropped by their age. */
     public Forgotten forgotten() {
         return milestones == null ? Forgotten.NOTHING : milestones.forgotten();
+    }
+
+    /** Returns the heap that reads of records have kept since a host last took this number. It may be used without the lock. */
+    public AtomicLong keptBytes() {
+        return keptBytes;
     }
 
     boolean hasForgotten() {

@@ -24,6 +24,7 @@ final class Footprint {
 
     private long measured;
     private long growth;
+    private boolean hasKeptReads;
 
     /** Makes a guess before a space is decoded. */
     void expect(long encodedBytes) {
@@ -42,6 +43,19 @@ final class Footprint {
 
     void add(long messageBytes) {
         growth += MOST_HEAP_OF_A_BYTE * messageBytes;
+    }
+
+    /** Adds the heap of records that reads have kept. */
+    void addKeptReads(long heapBytes) {
+        growth += heapBytes;
+        hasKeptReads = true;
+    }
+
+    /** Returns whether reads have kept records since the last call. */
+    boolean takeKeptReads() {
+        boolean had = hasKeptReads;
+        hasKeptReads = false;
+        return had;
     }
 
     long growth() {

@@ -641,6 +641,7 @@ public abstract class LoadedSpace extends Cached {
 
     /** Measures the heap if the estimate has become too rough. Must follow each use, outside the lock of the replica. */
     public void measureIfDue() {
+        countKeptReads();
         if (hasDoubled && (isMemoryShort() || isLoose())) {
             measure();
         }
@@ -648,6 +649,16 @@ public abstract class LoadedSpace extends Cached {
 
     private boolean isMemoryShort() {
         return context.settings.budget().isShort(context.cache.bytes());
+    }
+
+    private void countKeptReads() {
+        long bytes = ReplicaHost.of(replica).housekeeping().takeKeptBytes();
+        if (bytes > 0) {
+            synchronized (this) {
+                footprint.addKeptReads(bytes);
+                grow(0);
+            }
+        }
     }
 
     /* A small space gets an estimate at first, and the upkeep measures it later. */
@@ -671,8 +682,23 @@ public abstract class LoadedSpace extends Cached {
         }
     }
 
-    /** Whether its data takes more of the heap than a limit. It is measured first, unless the estimate already decides that. */
+    /** Whether its data takes more of the heap than a limit. The records that reads have kept are dropped before they would count. */
     public boolean isLargerThan(long bytes) {
+        countKeptReads();
+        if (!takesMoreThan(bytes)) {
+            return false;
+        }
+        synchronized (this) {
+            if (!footprint.takeKeptReads()) {
+                return true;
+            }
+        }
+        ReplicaHost.of(replica).housekeeping().dropKeptReads();
+        return measure() > bytes;
+    }
+
+    /* It is measured first, unless the estimate already decides that. */
+    private boolean takesMoreThan(long bytes) {
         synchronized (this) {
             if (footprint.dataBytes() <= bytes || footprint.growth() == 0) {
                 return footprint.dataBytes() > bytes;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
 
+import static org.crdt4j.document.Kind.TEXT;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.crdt4j.faults.Processes.stored;
@@ -24,6 +25,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.document.MergeAs;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
@@ -145,6 +147,26 @@ final class RefusalsTest {
         assertEquals(
                 Set.of(-1, 55, 56, 57, 58, 59), there.map("files").snapshot().keySet());
         assertEquals("soe words!", there.text("note").toString());
+    }
+
+    @Test
+    void recordsThatTheServerHasReadCountAsMemoryButDoNotFillASpace() {
+        record Essay(@MergeAs(TEXT) String text) {}
+        Server server = server(limits -> limits.maxSpaceBytes(FULL));
+        Space there = server.space("drive");
+        done(there.confirm(() -> there.document("essay").write(new Essay("a".repeat((int) (FULL * 0.25))))));
+        Space drive = devices.device("ann", server).synced("drive");
+        send(drive, () -> drive.set("tags").add("draft"));
+        long memory = server.process().spaces().stats().memory();
+
+        record Copy(@MergeAs(TEXT) String text) {}
+        assertEquals(
+                there.document("essay").read(Essay.class).text(),
+                there.document("essay").read(Copy.class).text());
+
+        assertTrue(server.process().spaces().stats().memory() > memory + FULL / 4);
+        send(drive, () -> drive.set("tags").add("read"));
+        assertEquals(0, count(server, Kind.LIMIT));
     }
 
     @Test

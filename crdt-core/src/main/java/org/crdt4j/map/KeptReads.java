@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.map;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.crdt.ReplicaContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the records that were read from an object, so that the next read builds only what has changed. The outermost object owns one tree
+ * of these, with a node for each nested map that was read, and its copies share that tree. Each change of the object drops what was read
+ * from the changed keys, so the tree refers to no removed content. Thread-safe; no reader runs under its lock.
+ */
+@InternalApi
+public final class KeptReads {
+
+    /* A result that lacks more keys is built again from those of the nested maps. */
+    private static final int MAX_CHANGED = 64;
+
+    /* at least the heap of a node, and that of a small value with its entry in a collection */
+    private static final long HEAP_OF_A_NODE = 320;
+    private static final long HEAP_OF_A_VALUE = 96;
+
+    /** Identifies one way to read a map. A node keeps the results of the last two. */
+    @InternalApi
+    public interface Reader<K, V> {
+
+        /** Returns a result without what was read from some keys. It runs within changes, so it must not fail. */
+        V without(V result, Set<K> keys);
+    }
+
+    /** A store that only holds another one. */
+    @InternalApi
+    public interface Wrapper {
+
+        /** Returns the other store. */
+        DotStore<?> content();
+    }
+
+    private record Result<K, V>(Reader<K, V> reader, V value, Set<K> changed) {
+
+        @SuppressWarnings("unchecked") // all results of a node are read from one map
+        @Nullable
+        Result<K, V> without(Set<?> keys) {
+            Set<K> all = new HashSet<>(changed);
+            if (!all.addAll((Set<K>) keys)) {
+                return this;
+            }
+            return all.size() > MAX_CHANGED ? null : new Result<>(reader, reader.without(value, (Set<K>) keys), all);
+        }
+    }
+
+    final ReplicaContext owner;
+    private @Nullable DotMap<?, ?> version;
+    private @Nullable Result<?, ?> last;
+    private @Nullable Result<?, ?> ofOtherReader;
+
+    /* concurrent, because the heap is measured without the lock */
+    private @Nullable Map<Object, KeptReads> nested;
+
+    KeptReads(ReplicaContext owner) {
+        this.owner = owner;
+    }
+
+    /** Tells the replica that a result holds some new values. */
+    public void count(long values) {
+        owner.noteKeptBytes(HEAP_OF_A_VALUE * values);
+    }
+
+    /** Returns the number of small values that take as much heap as a text or a collection. */
+    public static long valuesIn(@Nullable Object value) {
+        if (value instanceof Collection<?> elements) {
+            return 1 + elements.stream().mapToLong(KeptReads::valuesIn).sum();
+        } else if (value instanceof Map<?, ?> map) {
+            return valuesIn(map.keySet()) + valuesIn(map.values());
+        }
+        return 1 + (value instanceof String text ? 2L * text.length() / HEAP_OF_A_VALUE : 0);
+    }
+
+    /**
+     * Returns the result of a reader for a snapshot of the map.
+     *
+     * @param builder gets an earlier result or null, and the keys that this result lacks
+     */
+    @SuppressWarnings({"unchecked", "ReferenceEquality"
+    }) // a reader has one class of results, and a snapshot is one object
+    public <K, V> V read(DotMap<K, ?> store, Reader<K, V> reader, BiFunction<@Nullable V, Set<K>, V> builder) {
+        Result<K, V> known;
+        synchronized (this) {
+            follow(store);
+            Result<?, ?> found = last != null && last.reader == reader ? last : ofOtherReader;
+            known = found != null && found.reader == reader ? (Result<K, V>) found : null;
+        }
+        if (known != null && known.changed.isEmpty()) {
+            return known.value;
+        }
+        V value = known == null ? builder.apply(null, Set.of()) : builder.apply(known.value, known.changed);
+        synchronized (this) {
+            if (version == store) {
+                ofOtherReader = last != null && last.reader != reader ? last : ofOtherReader;
+                last = new Result<>(reader, value, Set.of());
+            }
+        }
+        return value;
+    }
+
+    synchronized KeptReads within(DotMap<?, ?> store, Object key) {
+        follow(store);
+        if (nested == null) {
+            nested = new ConcurrentHashMap<>(2);
+        }
+        return nested.computeIfAbsent(key, any -> {
+            owner.noteKeptBytes(HEAP_OF_A_NODE);
+            return new KeptReads(owner);
+        });
+    }
+
+    synchronized boolean isEmpty() {
+        return version == null;
+    }
+
+    synchronized void clear() {
+        version = null;
+        last = null;
+        ofOtherReader = null;
+        nested = null;
+    }
+
+    /** Drops what differs in another snapshot of the map. */
+    @SuppressWarnings("ReferenceEquality") // a snapshot is one object
+    synchronized void follow(DotMap<?, ?> store) {
+        DotMap<?, ?> known = version;
+        if (store.isEmpty()) {
+            clear();
+            return;
+        }
+        version = store;
+        if (known != null && known != store) {
+            Set<Object> changed = new HashSet<>();
+            forEachDifference(known, store, (key, before, after) -> {
+                if (followKey(key, (KeyStore<?>) before, (KeyStore<?>) after)) {
+                    changed.add(key);
+                }
+            });
+            last = last == null ? null : last.without(changed);
+            ofOtherReader = ofOtherReader == null ? null : ofOtherReader.without(changed);
+        }
+    }
+
+    /* Returns false if the key has only got other dots, as the order of a list does with each edit of an item. */
+    private boolean followKey(Object key, @Nullable KeyStore<?> before, @Nullable KeyStore<?> after) {
+        DotMap<?, ?> old = mapIn(before);
+        DotMap<?, ?> now = mapIn(after);
+        KeptReads node = nested == null ? null : now == null ? nested.remove(key) : nested.get(key);
+        if (node != null && now != null) {
+            node.follow(now);
+        }
+        if (node != null || old == null || now == null || hasDot(before) != hasDot(after)) {
+            return true;
+        }
+        boolean[] differs = {false};
+        forEachDifference(old, now, (inner, one, other) -> differs[0] = true);
+        return differs[0];
+    }
+
+    private static boolean hasDot(@Nullable KeyStore<?> key) {
+        return key != null && !key.alive().isEmpty();
+    }
+
+    private static @Nullable DotMap<?, ?> mapIn(@Nullable KeyStore<?> key) {
+        Object child = key == null ? null : key.child();
+        return (child instanceof Wrapper wrapper ? wrapper.content() : child) instanceof DotMap<?, ?> map ? map : null;
+    }
+
+    @SuppressWarnings("unchecked") // two snapshots of one map
+    private static <K, S extends DotStore<S>> void forEachDifference(
+            DotMap<K, S> one, DotMap<?, ?> other, DotMap.Observer<Object, Object> action) {
+        one.forEachDifference((DotMap<K, S>) other, action);
+    }
+}
