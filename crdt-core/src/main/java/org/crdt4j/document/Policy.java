@@ -53,8 +53,7 @@ import org.jspecify.annotations.Nullable;
  * stays in the document; the component is then read as if the field were absent, and such elements of a set, a list
  * or a map are left out, and kept when the others are written.
  *
- * <p>A nested record that its constructor refuses, or of which a removal has left only a part, is left out if it is an item, a value of a map or an {@code Optional}, and is kept when
- * the rest is written. In any other place, a refusal applies to the enclosing record too.
+ * <p>A nested record that its constructor refuses, or of which a removal has left only a part, is left out if it is an item, a value of a map or an {@code Optional}, and is kept when the rest is updated. In any other place, a refusal applies to the enclosing record too.
  *
  * <p>A record follows the {@code ClassHistory} and the {@code EnumHistory} that are registered with the replica's codec. A renamed component
  * or constant is stored under its first name. An added register, flag or nested record has the default of its history, if that has

@@ -4,6 +4,7 @@ package org.crdt4j.released;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -67,17 +68,82 @@ public final class RecordStories implements Stories {
 
     @Override
     public Map<String, Supplier<String>> programs(Path stored) {
-        return Map.of(
-                "edit that equals ignores", this::editThatEqualsIgnores,
-                "written default", this::writtenDefault,
-                "record of zeros", this::recordOfZeros,
-                "removal beside an edit of a record", this::removalBesideAnEdit,
-                "concurrent nulls", this::concurrentNulls,
-                "null in the first of two fields", this::nullInTheFirstField,
-                "corrected count", this::correctedCount,
-                "element that is added again", this::elementThatIsAddedAgain,
-                "number in a generic record", this::numberInAGenericRecord,
-                "unusual key in JSON", this::unusualKey);
+        Map<String, Supplier<String>> programs = new TreeMap<>(Map.of(
+                "edit that equals ignores",
+                this::editThatEqualsIgnores,
+                "written default",
+                this::writtenDefault,
+                "record of zeros",
+                this::recordOfZeros,
+                "removal beside an edit of a record",
+                this::removalBesideAnEdit,
+                "concurrent nulls",
+                this::concurrentNulls,
+                "null in the first of two fields",
+                this::nullInTheFirstField,
+                "corrected count",
+                this::correctedCount,
+                "element that is added again",
+                this::elementThatIsAddedAgain,
+                "number in a generic record",
+                this::numberInAGenericRecord,
+                "unusual key in JSON",
+                this::unusualKey));
+        programs.put("default of a constructor", this::defaultOfAConstructor);
+        programs.put("changed copy of a deleted record", this::changedCopy);
+        programs.put("deletion beside an assignment by path", this::deletionBesideAPath);
+        programs.put("null after a later field", this::nullAfterALaterField);
+        programs.put("write over an entry that lacks a component", this::writeOverAnOlderEntry);
+        return programs;
+    }
+
+    private String defaultOfAConstructor() {
+        record Greeting(@Nullable String word) {
+            Greeting {
+                word = word == null ? "hello" : word;
+            }
+        }
+        document.write(new Greeting("hello"));
+        return document.toMap().toString();
+    }
+
+    private String changedCopy() {
+        document.write(new Dish("Soup", 5));
+        document.delete();
+        document.write(new Dish("Soup", 5), new Dish("Soup", 6));
+        return String.valueOf(document.read(Dish.class).name());
+    }
+
+    private String deletionBesideAPath() {
+        document.write(new Dish("Soup", 5));
+        ann.deltasSince(bob.version()).forEach(bob::receive);
+        document.delete();
+        bob.document("doc").update(it -> it.at("price").assign(6));
+        bob.deltasSince(ann.version()).forEach(ann::receive);
+        return String.valueOf(document.read(Dish.class).price());
+    }
+
+    private String nullAfterALaterField() {
+        document.write(new Names("a", null));
+        document.write(new Names("a", "b"));
+        document.write(new Names(null, "b"));
+        return new TreeMap<>(document.toMap()).toString();
+    }
+
+    private String writeOverAnOlderEntry() {
+        record Meal(String name, String cook) {
+            Meal {
+                Objects.requireNonNull(cook);
+            }
+        }
+        record Meals(@MergeByKey Map<String, Meal> dishes) {}
+        document.write(new Menu(Map.of("a", new Dish("Soup", 5))));
+        try {
+            document.write(new Meals(Map.of("a", new Meal("Stew", "Eve"))));
+            return document.read(Meals.class).dishes().toString();
+        } catch (IllegalStateException refusal) {
+            return "refused";
+        }
     }
 
     private String editThatEqualsIgnores() {

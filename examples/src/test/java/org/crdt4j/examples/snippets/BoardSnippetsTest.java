@@ -12,11 +12,9 @@ import org.junit.jupiter.api.Test;
 /** A board with one list keeps a move to another column beside any other edit. */
 class BoardSnippetsTest {
 
-    // snippet: board-record
     record Card(UUID id, String title, String column) {}
 
     record Board(@MergeById("id") List<Card> cards) {}
-    // end
 
     private static void checkBoard() {
         // snippet: test-record-laws

@@ -115,26 +115,21 @@ final class TypesTest {
                 Printed.by(TypesTest::showDocument));
     }
 
-    // snippet: document-record
     record Address(@OrElse("") String street, @OrElse("") String city) {}
 
     record Profile(
             @OrElse("") String name, @MergeAs(Kind.COUNTER) long visits, Set<String> tags, Address address) {}
-    // end
 
     @Test
     void basket() throws Throwable {
         assertEquals(List.of("Basket[items={milk=3}]"), Printed.by(TypesTest::showBasket));
     }
 
-    // snippet: basket-record
     record Basket(@MergeByKey(MapKind.QUANTITIES) Map<String, Integer> items) {}
-    // end
 
     private static void showBasket() {
         Replica dublin = Replica.builder("dublin").open();
         Replica madrid = Replica.builder("madrid").open();
-        // snippet: basket
         var inDublin = dublin.document("basket/ann");
         var inMadrid = madrid.document("basket/ann");
         inDublin.write(new Basket(Map.of("milk", 2)));
@@ -143,13 +138,11 @@ final class TypesTest {
         madrid.deltasSince(dublin.version()).forEach(dublin::receive);
 
         System.out.println(inDublin.read(Basket.class)); // Basket[items={milk=3}]
-        // end
     }
 
     private static void showDocument() {
         Replica dublin = Replica.builder("dublin").open();
         Replica madrid = Replica.builder("madrid").open();
-        // snippet: document
         var inDublin = dublin.document("ann");
         var inMadrid = madrid.document("ann");
         inDublin.write(new Profile("Ann", 1, Set.of("tea"), new Address("Quay", "Cork")));
@@ -163,7 +156,6 @@ final class TypesTest {
 
         System.out.println(inDublin.read(Profile.class));
         // Profile[name=Anna, visits=5, tags=[tea], address=Address[street=Quay, city=Vigo]]
-        // end
     }
 
     @Test

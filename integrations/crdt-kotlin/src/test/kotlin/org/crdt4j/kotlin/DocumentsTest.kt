@@ -248,6 +248,22 @@ class DocumentsTest {
     }
 
     @Test
+    fun aDocumentWithOnlyDefaultsThatIsDeletedBesideAnAdditionIsNotFound() {
+        data class Diary(val title: String = "Diary", @MergeById("id") val notes: List<Note> = emptyList())
+        dublin.doc.write(Diary("Spain"))
+        dublin.sendTo(madrid)
+        dublin.doc.delete()
+        madrid.doc.items(Diary::notes, Note::id).add(Note("Vigo"))
+        exchange(dublin, madrid)
+
+        madrid.doc.update<Diary> { it }
+
+        assertNull(madrid.doc.find<Diary>())
+        assertEquals(Diary(), madrid.doc.read<Diary>())
+        assertEquals(dublin.version(), madrid.version())
+    }
+
+    @Test
     fun anInstanceThatLacksANewParameterIsNotOverwritten() {
         madrid.doc.write(mapOf("id" to 1))
         assertNull(madrid.doc.find<Ticket>())

@@ -94,7 +94,6 @@ fun statusOf(report: SyncReport): String = when {
 }
 // end
 
-// snippet: kotlin-holder
 data class TodoState(val tasks: List<Task> = emptyList(), val status: String = "Loading")
 
 class TodoModel(private val space: Space, scope: CoroutineScope) {
@@ -117,7 +116,6 @@ class TodoModel(private val space: Space, scope: CoroutineScope) {
 
     fun remove(id: Uuid) = space.submit { tasks.remove(id) }
 }
-// end
 
 // snippet: kotlin-log-out
 suspend fun logOut(spaces: Spaces, folder: File) {
