@@ -40,6 +40,8 @@ final class StopSchedule {
         ABOVE_THE_MESH,
         /** Each node reaches only its neighbours, and all but one stop at once. */
         CHAIN,
+        /** Nodes start and stop within a few round trips of each other, so an heir often stops while it is being named. */
+        CHURN,
         /** All nodes stop at once, and one of them has a storage. */
         WHOLE_CLUSTER
     }
@@ -114,6 +116,7 @@ final class StopSchedule {
         switch (deployment) {
             case ROLLING_UPDATE -> List.copyOf(running).forEach(this::replace);
             case SCALE_DOWN, ABOVE_THE_MESH -> stopAllBut(1 + random.nextInt(2), random.nextBoolean() ? 1 : 100);
+            case CHURN -> churn();
             case CHAIN -> stopAllBut(1, 1);
             case WHOLE_CLUSTER -> stopAllBut(0, 1);
         }
@@ -251,6 +254,23 @@ final class StopSchedule {
         cluster.run(Duration.ofMillis(random.nextInt(1000)));
         write(any());
         stop(old);
+        awaitStops();
+    }
+
+    private void churn() {
+        int seed = 1000; // of equally near peers, the one with the smallest identity becomes the heir
+        SimulatedNode<Participant.Real> stays = passingOn(cluster.add(seed, 1));
+        for (int wave = 0; wave < 3; wave++) {
+            for (int added = 0; added < 4; added++) {
+                running.add(passingOn(cluster.add(cluster.nodes().size() + 1, seed)));
+            }
+            cluster.run(Duration.ofSeconds(3));
+            while (running.size() > 1) {
+                stop(running.get(0));
+                cluster.run(Duration.ofMillis(random.nextInt(100)).plus(cluster.farthest));
+            }
+        }
+        running.add(stays);
         awaitStops();
     }
 
