@@ -261,6 +261,16 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         return amount == 0 ? Rights.none() : commit(Reclaims.take(state(), gone, heir, amount));
     }
 
+    /**
+     * Reclaims the rights of an identity that was handed over to this replica. The delta is the whole state, because a peer that still lacks
+     * an increment of that identity would otherwise see an overdraft.
+     */
+    @InternalApi
+    public Rights inherit(ReplicaId unused) {
+        long amount = Exact.toLong(Reclaims.usable(state(), unused));
+        return amount == 0 ? Rights.none() : commit(state().join(Reclaims.take(state(), unused, replica, amount)));
+    }
+
     private static void checkAmount(long amount) {
         if (amount < 0) {
             throw new IllegalArgumentException("the amount must not be negative: " + amount);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
@@ -60,6 +61,20 @@ class RightsAfterLeavingTest {
         Talk.exchange(keeper, seller);
         assertTrue(asking.get());
         assertEquals(102, sellAll(seller) + sellAll(keeper));
+    }
+
+    @Test
+    void loanThatOvertakesTheIncrement_isNoOverdraft() throws InterruptedException {
+        Replica old = withSeats(5);
+        Replica keeper = replica();
+        keeper.counter("requests").increment();
+        old.succession().leave(keeper.id());
+        Talk.exchange(old, keeper);
+        Replica late = replica();
+        keeper.onPush(late::receive);
+        assertTrue(keeper.boundedCounter("seats").requestRights(1, Duration.ZERO));
+        assertEquals(Map.of(), late.boundedCounter("seats").overdrafts());
+        assertEquals(5, late.boundedCounter("seats").value());
     }
 
     @Test

@@ -282,9 +282,7 @@ public final class RightsRequests implements Upkeep {
     /* Takes all rights that an unused identity has in one counter, since no other replica can use them meanwhile. */
     private boolean takeIfKept(ReplicaId unused, String counter) {
         return keeper.lend(
-                unused,
-                () -> counter(counter)
-                        .ifPresent(entry -> updates.update(entry, crdt -> crdt.reclaim(unused, identity.id()))));
+                unused, () -> counter(counter).ifPresent(entry -> updates.update(entry, crdt -> crdt.inherit(unused))));
     }
 
     private Map<ReplicaId, BigInteger> rights(String counter) {

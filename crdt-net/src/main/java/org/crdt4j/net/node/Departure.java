@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -123,13 +122,26 @@ final class Departure {
         return now + Math.max(limit / 10, Math.min(2 * ANSWER_NANOS, end - now));
     }
 
-    /** Returns the peer that is nearest to a node that stays, preferably one that has all events; empty if no peer leads to such a node. */
-    Optional<ReplicaId> heir() {
-        return roster.links().stream()
+    /**
+     * Returns the candidates for the identities of this node, the best first; none if no peer leads to a node that stays. Peers that stay
+     * come first, since a leaving one may have named this node as its own heir. Members without a link are the last resort.
+     */
+    List<ReplicaId> heirs() {
+        List<ReplicaId> heirs = new ArrayList<>();
+        roster.links().stream()
                 .filter(link -> hasAnswered(link) && link.receipts.distance < Receipt.NO_ROUTE)
-                .min(Comparator.comparing((Link link) -> link.receipts.ours.kept < question)
-                        .thenComparingInt(link -> link.receipts.distance))
-                .map(Link::peerId);
+                .sorted(Comparator.comparing((Link link) -> link.receipts.ours.isRefused)
+                        .thenComparingInt(link -> link.receipts.distance)
+                        .thenComparing(link -> link.receipts.ours.kept < question))
+                .forEach(link -> heirs.add(link.peerId()));
+        if (!heirs.isEmpty()) {
+            members.present().stream()
+                    .map(MemberStatus::id)
+                    .filter(member ->
+                            roster.link(member) == null && members.isHealthy(member) && !gone.containsKey(member))
+                    .forEach(heirs::add);
+        }
+        return heirs;
     }
 
     /** Returns how many events of a version are not known to be at a node that stays or has a storage. */

@@ -275,10 +275,11 @@ public final class GossipNode implements AutoCloseable {
     /** The step of stopping that hands identities over. The node can still get new peers after it. */
     void handOver(boolean forGood) {
         if (participant instanceof Participant.Real real && real.canHandOver()) {
-            driver.stepFor((engine, now) -> engine.departure().heir()).ifPresent(heir -> {
-                driver.keepAnnouncement();
-                Successions.handOver(real.replica(), heir, forGood);
-            });
+            driver.keepAnnouncement();
+            Successions.handOver(
+                    real.replica(),
+                    driver.stepFor((engine, now) -> engine.departure().heirs()),
+                    forGood);
         }
     }
 

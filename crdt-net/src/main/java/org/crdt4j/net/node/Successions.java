@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
+import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.replica.Replica;
@@ -39,12 +40,17 @@ final class Successions implements NodeListener {
         }
     }
 
-    /** Hands the unused identities of a replica that stops to a peer, and its own one too if it leaves permanently. */
-    static void handOver(Replica replica, ReplicaId heir, boolean forGood) {
-        if (forGood) {
-            replica.succession().leave(heir);
-        } else {
-            replica.succession().disconnect(heir);
+    /**
+     * Hands the unused identities of a replica that stops over, and its own one too if it leaves permanently. The heir is the first
+     * candidate that has not handed over to this replica.
+     */
+    static void handOver(Replica replica, List<ReplicaId> candidates, boolean forGood) {
+        for (ReplicaId heir : candidates) {
+            if (forGood
+                    ? replica.succession().leave(heir)
+                    : replica.succession().disconnect(heir)) {
+                return;
+            }
         }
     }
 }

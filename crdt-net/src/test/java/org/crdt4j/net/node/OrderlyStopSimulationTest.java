@@ -4,12 +4,17 @@ package org.crdt4j.net.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.LongStream;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.node.StopSchedule.Deployment;
+import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -34,6 +39,31 @@ final class OrderlyStopSimulationTest {
     void nodesThatOnlySendTheirQueues_breakTheLaw(Deployment deployment) {
         assertTrue(LongStream.range(0, 10)
                 .anyMatch(seed -> failureOf(seed, deployment, false).orElse("").contains("changes were lost")));
+    }
+
+    @Test
+    void heirWhoseOnlyPeerHasJustNamedIt_handsOverToTheNodeBehindThatPeer() throws InterruptedException {
+        for (int seed = 0; seed < 20; seed++) {
+            var cluster = new SimulatedCluster<>(
+                    seed,
+                    port -> new Participant.Real(Replica.builder("pod")
+                            .id(ReplicaId.of(port))
+                            .random(new Random(port))
+                            .open()));
+            cluster.nearest = Duration.ofMillis(50);
+            cluster.farthest = cluster.nearest;
+            var nodes = cluster.chain(3);
+            nodes.forEach(node -> node.replica.replica().boundedCounter("seats").increment(10));
+            cluster.run(Duration.ofSeconds(10));
+            var middle = nodes.get(1);
+            middle.stop(true);
+            assertTrue(cluster.runUntil(() -> !middle.replica.id().equals(ReplicaId.of(2)), Duration.ofSeconds(10)));
+            nodes.get(0).stop(true);
+            cluster.run(Duration.ofSeconds(30));
+            assertTrue(
+                    nodes.get(2).replica.replica().boundedCounter("seats").requestRights(30, Duration.ZERO),
+                    "seed " + seed);
+        }
     }
 
     private static Optional<String> failureOf(long seed, Deployment deployment, boolean handsOver) {

@@ -100,7 +100,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     void stop(boolean forGood) {
         stopping.add(() -> {
             if (replica instanceof Participant.Real real) {
-                engine.departure().heir().ifPresent(heir -> Successions.handOver(real.replica(), heir, forGood));
+                Successions.handOver(real.replica(), engine.departure().heirs(), forGood);
             }
             handOverChanges();
         });
