@@ -84,6 +84,11 @@ public final class UnsentQueue {
         });
     }
 
+    /** Returns what a device needs for changes that it has, or sends, only as a state. */
+    public UnsentState asState() {
+        return new UnsentState(host, this, messages);
+    }
+
     /** Returns the identities of the entries in some messages. Takes no lock. */
     public Set<ReplicaId> originsOf(List<byte[]> some) {
         Set<ReplicaId> origins = new HashSet<>();
@@ -146,7 +151,7 @@ public final class UnsentQueue {
     }
 
     /* returns a new replica with all events of some messages, but only with some of their objects */
-    private Replica read(Set<String> objects, List<Message> log, ReplicaBuilder settings) {
+    Replica read(Set<String> objects, List<Message> log, ReplicaBuilder settings) {
         Replica copy = settings.open();
         objects.forEach(name -> state.objects().named(name).stream()
                 .filter(ObjectEntry::isReadable)

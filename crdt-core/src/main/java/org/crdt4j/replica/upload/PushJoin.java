@@ -26,7 +26,7 @@ public final class PushJoin {
     private static final int PART_BYTES = 48;
 
     /* A receiver remembers the objects of each push as a group that has to travel together. So pushes on different objects are only joined if
-     * these are few and change repeatedly, as in an editor. Otherwise a busy replica would leave a new group with every commit. */
+     * these are few and change in turns, as in an editor. Otherwise a busy replica would leave a new group with every commit. */
     private static final int FEW_OBJECTS = 4;
     private static final int MANY_PUSHES = 16;
 
@@ -108,7 +108,10 @@ public final class PushJoin {
     public List<Message.AnyPush> join(List<Message.AnyPush> pushes, int maxBytes) {
         List<Message.AnyPush> joined = new ArrayList<>();
         for (Run run : runs(pushes, (open, push) -> open.goesOnWith(push) && open.bytes + sizeOf(push) <= maxBytes)) {
-            boolean isOneGroup = run.byName.size() <= FEW_OBJECTS && run.pushes.size() >= MANY_PUSHES;
+            boolean isOneGroup = run.byName.size() == 1
+                    || (run.byName.size() <= FEW_OBJECTS
+                            && run.pushes.size() >= MANY_PUSHES
+                            && run.turns > 2 * FEW_OBJECTS);
             for (Run part : isOneGroup ? List.of(run) : runs(run.pushes, Run::hasObjectsOf)) {
                 joined.addAll(part.joined());
             }
@@ -134,6 +137,10 @@ public final class PushJoin {
         final Map<String, List<Message.Part>> byName = new LinkedHashMap<>();
         long bytes;
 
+        /* how often the changed object is another one than before */
+        int turns;
+        String latest = "";
+
         /* a stamp is about one push, and a push has one part for each name */
         boolean goesOnWith(Message.AnyPush push) {
             Message.AnyPush before = pushes.get(pushes.size() - 1);
@@ -158,6 +165,8 @@ public final class PushJoin {
             pushes.add(push);
             bytes += sizeOf(push);
             for (Message.Part part : push.parts()) {
+                turns += part.row().name().equals(latest) ? 0 : 1;
+                latest = part.row().name();
                 byName.computeIfAbsent(part.row().name(), name -> new ArrayList<>())
                         .add(part);
             }

@@ -15,6 +15,7 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.UnsentState;
 import org.crdt4j.replica.queue.Entry;
 import org.crdt4j.replica.queue.Verdicts;
 import org.crdt4j.spaces.loaded.LoadedSpace;
@@ -181,6 +182,17 @@ final class Backlog {
         }
         waitingByEvent = waitingByEvent == null ? new EntryIndex(waiting) : waitingByEvent;
         return waitingByEvent.endingIn(events).stream().anyMatch(entry -> events.covers(entry.events()));
+    }
+
+    /** Returns whether the space still has the changes of some work, because the step that has stored the work did not end. */
+    boolean hasContentOf(Work work) {
+        if (!waiting.isEmpty() || work.place() != Work.Place.ASIDE || hasNoContent()) {
+            return hasContentOf(work.entries());
+        }
+        UnsentState state = ReplicaHost.of(loaded.replica()).unsent().asState();
+        return work.objects().stream()
+                .flatMap(name -> state.lastEventsOn(name, confirmed).stream())
+                .anyMatch(work.entries()::covers);
     }
 
     static VersionVector lastEventsOf(CausalContext events) {

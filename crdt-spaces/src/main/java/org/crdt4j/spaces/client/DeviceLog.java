@@ -106,7 +106,8 @@ final class DeviceLog {
         queue.follow(log(), selected);
     }
 
-    private UnsentQueue.Log log() {
+    /** Returns the messages, with the settings of a replica that can read them. */
+    UnsentQueue.Log log() {
         return new UnsentQueue.Log(messages, replacements, settings.replica(loaded.name()));
     }
 }

@@ -43,6 +43,16 @@ final class HeldBack {
         track.receipts.fail(content.events(), reason, true);
     }
 
+    /** Records that a server has refused an object with initial content. Uploads leave that content out, and it is tried after them. */
+    void tryAlone(Entry content, SyncReason reason) {
+        initial.put(content.origin(), new Refused(content, reason));
+    }
+
+    /** Returns whether some refused initial content is to be tried now. */
+    boolean hasUntriedContent() {
+        return !notTaken.containsAll(initial.keySet());
+    }
+
     /** Returns the last events of the initial content that a server has refused. */
     VersionVector refusedContent() {
         return Backlog.lastEventsOf(

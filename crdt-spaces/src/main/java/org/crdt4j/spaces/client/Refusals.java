@@ -26,9 +26,15 @@ import org.crdt4j.spaces.sync.SyncReason;
  *
  * @param server the version in the answer
  * @param named the events that the server has named as the cause; perhaps none
+ * @param answer the messages of the answer
  */
 record Refusals(
-        Track track, Phase.Uploading upload, VersionVector server, List<Frame.RefusedEvents> named, SyncReason reason) {
+        Track track,
+        Phase.Uploading upload,
+        VersionVector server,
+        List<Frame.RefusedEvents> named,
+        SyncReason reason,
+        List<byte[]> answer) {
 
     /** What has become of the entries that cannot go up. */
     enum Outcome {
@@ -44,7 +50,12 @@ record Refusals(
 
     /** Takes the refusal. Returns false if the space had to leave the device. */
     boolean take() {
-        if (!named.isEmpty() && reason.kind() == SyncReason.Kind.RULE) {
+        if (reason.kind() == SyncReason.Kind.RULE && upload.plan().isFollowed() && upload.plan().bringsBackOnly()) {
+            track.dropUpload();
+            if (server.equals(upload.from())) { // otherwise another client may have brought back the same changes
+                track.refuse(reason);
+            }
+        } else if (!named.isEmpty() && reason.kind() == SyncReason.Kind.RULE) {
             return takeOfRule();
         } else if (track.form == UploadForm.LARGE_PARTS) {
             track.form = UploadForm.USUAL;
@@ -138,6 +149,9 @@ record Refusals(
         boolean isPartlyStored = !upload.plan().isAsMade() && upload.doneBytes() > 0;
         track.form = UploadForm.USUAL;
         track.dropUpload();
+        if (upload.plan().linked() != null && withBacklog(backlog -> new RefusedState(backlog, this).take())) {
+            return true;
+        }
         Outcome outcome = isPartlyStored
                 ? Outcome.INSEPARABLE
                 : withBacklog(upload.plan().isAsMade() ? this::setAsideSingly : this::setAsideAll);
@@ -215,7 +229,7 @@ record Refusals(
         return step.take() ? Outcome.TAKEN : Outcome.INSEPARABLE;
     }
 
-    private static SyncReason reasonOf(Frame.RefusedEvents refused) {
+    static SyncReason reasonOf(Frame.RefusedEvents refused) {
         return new SyncReason(SyncReason.Kind.RULE, PrintableText.escape(refused.reason()));
     }
 }

@@ -84,7 +84,7 @@ final class ReissueStep {
     static void dropUnfinished(Backlog backlog) {
         Client client = backlog.track.client;
         List<Work> unfinished = client.setAsideStore.withHidden(backlog.track.space).stream()
-                .filter(work -> backlog.hasContentOf(work.entries()))
+                .filter(backlog::hasContentOf)
                 .toList();
         if (unfinished.stream().anyMatch(work -> isUnderWay(client, work.time()))) {
             throw new Postponed();

@@ -4,6 +4,7 @@ package org.crdt4j.spaces.client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
@@ -173,6 +174,7 @@ final class Round {
             if (!upload.plan().isAsMade()) {
                 frames.add(new Frame.OfState(track.space));
             }
+            Optional.ofNullable(upload.plan().linked()).ifPresent(frames::add);
         }
         frames.add(sync);
         requests.send(this, frames, part.length);
@@ -248,15 +250,16 @@ final class Round {
             List<Work> returned = answer.verdict() == Frame.Verdict.READ_ONLY
                     ? List.of()
                     : client.setAsideStore.putBack(track, loaded, answer.generation());
+            List<byte[]> ofRefusal = named.isEmpty() ? List.of() : messages;
             after(loaded.confirmation(), () -> {
                 client.setAsideStore.discard(returned);
-                finish(answer, server);
+                finish(answer, server, ofRefusal);
             });
             return true;
         });
     }
 
-    private void finish(Frame.State answer, VersionVector server) {
+    private void finish(Frame.State answer, VersionVector server, List<byte[]> messages) {
         HeldBlocks.discard(client, track);
         track.heldBack.answered(track, server);
         client.setAsideStore.followSteps(track);
@@ -270,7 +273,7 @@ final class Round {
             track.dropUpload(); // the next one has the server's time
         } else if (isRefusal && track.phase() instanceof Phase.Uploading upload) {
             track.receipts.completeStored(server);
-            if (!new Refusals(track, upload, server, named, refusalIn(answer)).take()) {
+            if (!new Refusals(track, upload, server, named, refusalIn(answer), messages).take()) {
                 client.rounds.ended(this, true);
                 return;
             }

@@ -271,7 +271,9 @@ final class Track {
     void partDone() {
         if (phase instanceof Phase.Uploading upload) {
             phase = upload.next();
-            if (!isUploading()) {
+            if (!isUploading() && upload.plan().isFollowed()) {
+                receipts.uncover();
+            } else if (!isUploading()) {
                 sentEdits = upload.edits();
                 form = UploadForm.USUAL;
             }

@@ -11,12 +11,19 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.host.InitialContent;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.host.Sending;
+import org.crdt4j.replica.host.UnsentQueue;
+import org.crdt4j.replica.host.UnsentState;
 import org.crdt4j.replica.queue.Entry;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Capability;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the upload of one space. Used once, by the queue of its track, under the lock of the replica. */
 final class UploadParts {
@@ -31,10 +38,13 @@ final class UploadParts {
     private final Client client;
     private final Track track;
     private final Backlog backlog;
-    private final VersionVector server;
+
     private final Sending sending;
     private final int partBytes;
     private final int wholeBytes;
+
+    /* the events that need not be sent */
+    private VersionVector server;
 
     private UploadParts(Track track, LoadedSpace loaded, VersionVector server) {
         this.track = track;
@@ -77,6 +87,10 @@ final class UploadParts {
         HeldBack.giveUpMissing(backlog);
         Originals.dropSettled(backlog);
         track.heldBack.forgetContentIn(backlog.droppedContent());
+        List<byte[]> lost = server.covers(backlog.confirmed) ? List.of() : lostChanges();
+        if (!lost.isEmpty()) {
+            return Optional.of(UploadPlan.ofLost(lost, track.edits.get()));
+        }
         List<Entry> tooLarge = backlog.waiting(Entry::isTooLarge);
         if (tooLarge.isEmpty() && !backlog.isOutOfOrder()) {
             track.heldBack.released();
@@ -90,6 +104,56 @@ final class UploadParts {
             case NOT_IN_THE_WAY -> Optional.of(refused(reason));
             case INSEPARABLE -> keepDiscarded() ? Optional.empty() : Optional.of(parts(true));
         };
+    }
+
+    /*
+     * One state of all that a restored server lacks would show the removals of other users to its rule as changes of this one, and a value that
+     * the server cannot take would stop all of it. Without a rule, that state is still the last attempt, since the user may have made room.
+     */
+private List<byte[]> lostChanges() {
+if (!client.connection.supports(Capability.RULE) && (track.form == UploadForm.STATE || backlog.confirmed.covers(backlog.version))) { return List.of(); }
+        ReplicaHost host = ReplicaHost.of(backlog.loaded.replica());
+        UnsentState.Lost lost = host.unsent()
+                .asState()
+                .lost(this::logWithNewIdentity, server, backlog.confirmed, partBytes, wholeBytes)
+                .orElse(null);
+        if (lost == null) {
+            return List.of();
+        } else if (lost.parts().isEmpty()) {
+            server = backlog.confirmed; // it lacks only notes of the library, which it takes from no client
+        } else if (lost.parts().size() > 1) { // the upload may break off when the server lacks nothing but the removals
+            boolean unused = backlog.loaded.addMessages(log -> {
+                host.log().replay(lost.additions());
+                log.addAll(lost.additions());
+            });
+        }
+        return lost.parts();
+    }
+
+    private UnsentQueue.Log logWithNewIdentity() {
+        ReplicaBuilder settings = client.spaces
+                .settings()
+                .replica(track.space)
+                .time(client.device.time())
+                .id(client.device.newIdentity(track.space));
+        return new UnsentQueue.Log(backlog.stored(), List.of(), settings);
+    }
+
+    /* The device takes a refusal of single objects by leaving out their initial content, so that has to be possible. */
+    private Frame.@Nullable Linked linkedObjects(Set<ReplicaId> included) {
+        if (!client.connection.supports(Capability.RULE)
+                || !client.connection.supports(Capability.LINKED_OBJECTS)
+                || included.stream().anyMatch(InitialContent::isInitial)) {
+            return null;
+        }
+        return ReplicaHost.of(backlog.loaded.replica())
+                .unsent()
+                .asState()
+                .linkedObjects(server, List.of())
+                .filter(sets -> sets.stream().mapToInt(List::size).sum() <= Frame.MAX_LINKED)
+                .map(sets -> new Frame.Linked(track.space, sets))
+                .filter(frame -> Frames.encode(frame).length <= wholeBytes)
+                .orElse(null);
     }
 
     private UploadPlan refused(SyncReason reason) {
@@ -139,7 +203,10 @@ final class UploadParts {
         }
         included.addAll(attempt.isEmpty() ? Set.of() : due);
         parts.addAll(attempt);
-        return new UploadPlan(parts, attempt.size(), included, isAsMade, bringsBackOnly, track.edits.get());
+        Frame.Linked linked = isState ? linkedObjects(included) : null;
+        boolean isFollowed = linked != null && !bringsBackOnly && track.heldBack.hasUntriedContent();
+        return new UploadPlan(
+                parts, attempt.size(), included, isAsMade, bringsBackOnly, isFollowed, linked, track.edits.get());
     }
 
     private List<byte[]> asMade(VersionVector from) {

@@ -62,12 +62,12 @@ final class Author {
             place.edits.stream()
                     .filter(edit -> edit.replacedBy.stream().anyMatch(other -> other.author.equals(change.author)))
                     .forEach(edit -> edit.perhapsReplacedBy.add(change));
-            record(change, place, "clears " + place);
+            record(change, target, "clears " + place);
         } else if (target != null && kind < 6 && place.canMove()) {
             place.move(objects, target);
             change.needs.add(target.item.change);
             target.item.movedBy.add(change);
-            record(change, place, "moves " + target.item);
+            record(change, target, "moves " + target.item);
         } else if (!place.is(COUNTS) || place.edits.size() < Edit.MOST_AMOUNTS) {
             Edit item = place.is(ITEMS) && target != null && kind < 15 ? target.item : null;
             write(change, objects, place, sort, item, choice);
@@ -84,8 +84,9 @@ final class Author {
 
     /** Writes a value, in a list with ids also to an existing item. A place that cannot take its sort gets a plain one. */
     void write(Change change, ReplicaObjects objects, Place<?> place, Edit.Sort wanted, Edit item, int choice) {
-        String component =
-                item == null ? "title" : List.of("title", "note", "remark").get(choice / 8 % 3);
+        List<String> components =
+                place.is(Place.Trait.NODES) ? List.of("title", "remark") : List.of("title", "note", "remark");
+        String component = item == null ? "title" : components.get(choice / 8 % components.size());
         boolean fits = switch (wanted) {
             case PLAIN, FORBIDDEN -> true;
             case TOO_LARGE -> place.is(ANY_VALUE) || (place.is(ANY_STRING) && !component.equals("remark"));
@@ -107,7 +108,7 @@ final class Author {
         edit.index = place.edits.size();
         change.edits.add(edit);
         ledger.wrote(change.author, place.object(edit));
-        record(change, place, "writes " + edit);
+        record(change, edit, "writes " + edit);
         place.write(objects, edit);
     }
 
@@ -122,7 +123,7 @@ final class Author {
         if (place.is(ITEMS)) {
             change.needs.add(target.item.change);
         }
-        record(change, place, "removes " + target.item);
+        record(change, target, "removes " + target.item);
     }
 
     private static boolean isSameRegister(Edit one, Edit other) {
@@ -140,11 +141,13 @@ final class Author {
         }
     }
 
-    private static void record(Change change, Place<?> place, String what) {
-        if (place.is(CHAINED)) {
+    private static void record(Change change, Edit edit, String what) {
+        Place<?> place = edit.place;
+        change.objects.add(place.object(edit));
+        if (place.is(CHAINED) || place.is(Place.Trait.NODES)) {
             place.changes.stream()
                     .filter(earlier -> earlier.author.equals(change.author))
-                    .forEach(change.needs::add);
+                    .forEach((place.is(CHAINED) ? change.needs : change.follows)::add);
         }
         place.changes.add(change);
         change.description.add(what);

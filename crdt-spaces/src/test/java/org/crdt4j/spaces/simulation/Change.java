@@ -2,7 +2,9 @@
 package org.crdt4j.spaces.simulation;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -15,6 +17,10 @@ final class Change {
 
     final List<Edit> edits = new ArrayList<>();
     final List<String> description = new ArrayList<>();
+    final Set<String> objects = new HashSet<>();
+
+    /** The earlier changes that it cannot go ahead of. It waits with them, but it is not refused with them. */
+    final List<Change> follows = new ArrayList<>();
 
     /** The changes without which it has no meaning. It may share their outcome. */
     final List<Change> needs = new ArrayList<>();

@@ -34,6 +34,8 @@ final class DocumentPlaces {
     /** A price has the number of its edit above this. */
     private static final long LEAST_PRICE = 1_000;
 
+    static final String RATE = "rate/";
+
     record Priced(long price) {}
 
     record Task(
@@ -79,6 +81,16 @@ final class DocumentPlaces {
                         (it, edit) -> it.at("price").assign(LEAST_PRICE + edit.number),
                         it -> it.at("price").<Long>value().map(price -> Edit.word(price - LEAST_PRICE)))
                 .with(PROTECTED, OVERWRITES);
+    }
+
+    /** Returns fields of the document in which the servers keep changing a protected price. */
+    static Place<?> besideRate() {
+        return new Place<Document>(
+                        "fields of rate",
+                        Sites.document("rate"),
+                        (it, edit) -> it.at(edit.author).assign(edit.word()),
+                        it -> it.toMap().toString())
+                .with(OVERWRITES, Place.Trait.NO_DEFAULTS);
     }
 
     private void field(

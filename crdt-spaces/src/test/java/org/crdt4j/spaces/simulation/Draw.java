@@ -45,6 +45,12 @@ final class Draw {
             drawn.add(group.get(random.nextInt(group.size())));
         }
         places.addAll(drawn);
+        if (has(Feature.TREE)) {
+            places.add(Places.folders());
+        }
+        if (has(Feature.BUSY_SERVER)) {
+            places.add(DocumentPlaces.besideRate());
+        }
         if (has(Feature.READ_ONLY)) {
             places.add(DocumentPlaces.price());
         }

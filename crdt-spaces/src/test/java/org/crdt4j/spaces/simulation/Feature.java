@@ -25,6 +25,12 @@ enum Feature {
     REMOVING(40),
     /** One device is used without a server at first. */
     SIGN_IN(30),
+    /** A snapshot merges the changes of that device before its sign-in. */
+    EARLY_SNAPSHOT(60),
+    /** The servers change a protected price whenever their rules are judging an edit of its document. */
+    BUSY_SERVER(25),
+    /** Users add, rename and remove nodes of a tree, also below other nodes. */
+    TREE(25),
 
     /* These also happen as steps. */
     FORGET_AFTER(40),
@@ -43,6 +49,7 @@ enum Feature {
     EXPIRED_TOKEN(20),
     SNAPSHOT(40),
     UNLOADING(30),
+    RESTORE(30),
     UPKEEP(100);
 
     /** The share of the stories that have it. */

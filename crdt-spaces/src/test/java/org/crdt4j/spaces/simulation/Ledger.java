@@ -4,6 +4,7 @@ package org.crdt4j.spaces.simulation;
 import static java.util.Collections.frequency;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,8 +40,8 @@ final class Ledger {
 
     private final Set<String> written = new HashSet<>();
 
-    /* The changes that a snapshot has merged before a sign-in. The first upload is then one state, with all later changes in it. */
-    private final Map<String, List<Change>> inSnapshot = new HashMap<>();
+    /* The users whose changes a snapshot has merged before a sign-in. The first upload is then one state, with all later changes in it. */
+    private final Set<String> withSnapshot = new HashSet<>();
 
     private int numbers = Edit.DEFAULT;
 
@@ -66,39 +67,50 @@ final class Ledger {
 
     /** Notes what a change that has just been made takes over from those on which it depends. */
     void made(Change change) {
-        if (of(change.author).noneMatch(Change::isConfirmed)) {
-            change.needs.addAll(inSnapshot.getOrDefault(change.author, List.of()));
-        }
+
         change.needs.removeIf(other -> other == change);
         change.replaces.removeIf(other -> other == change || !other.author.equals(change.author));
         if (change.edits.isEmpty()) { // a change that only removes has no meaning without what it removes
             change.needs.addAll(change.replaces);
         }
-        List<Change> earlier =
-                Stream.concat(change.needs.stream(), change.replaces.stream()).toList();
+        List<Change> earlier = Stream.of(change.needs, change.replaces, change.follows)
+                .flatMap(List::stream)
+                .toList();
         change.mayBeHeld = change.buildsOnRefusedDefaults
                 || change.edits.stream().anyMatch(Edit::isObstacle)
                 || earlier.stream().anyMatch(other -> other.mayBeHeld);
         change.mayBeDiscarded = change.needs.stream().anyMatch(other -> other.mayBeDiscarded);
+        if (hasSnapshot(change.author) && of(change.author).noneMatch(Change::isConfirmed)) {
+            merge(change.author);
+        }
     }
 
-    /** A snapshot of a store without a server keeps no transactions apart, so all that a user has done until the sign-in may share one outcome. */
-    void signedIn(String user) {
-        List<Change> early = of(user).toList();
-        if (early.stream()
-                .flatMap(change -> change.edits.stream())
-                .anyMatch(edit -> edit.sort == Edit.Sort.TOO_LARGE)) {
-            inSnapshot.put(user, early); // no other value makes the log long enough
+    void signedIn(String user, boolean hasSnapshot) {
+        if (hasSnapshot) {
+            withSnapshot.add(user);
         }
+        merge(user);
+    }
+
+    /*
+     * A store without a server joins the changes of an object, so these may share one outcome. A snapshot also waits as a whole for a value that
+     * the server cannot take.
+     */
+    private void merge(String user) {
+        List<Change> early = of(user).toList();
         boolean mayBeHeld = early.stream().anyMatch(change -> change.mayBeHeld);
         for (Change change : early) {
             change.mayBeHeld = mayBeHeld;
-            early.stream().filter(other -> other != change).forEach(change.needs::add);
+            early.stream()
+                    .filter(other -> other != change
+                            && !change.needs.contains(other)
+                            && !Collections.disjoint(other.objects, change.objects))
+                    .forEach(change.needs::add);
         }
     }
 
     boolean hasSnapshot(String user) {
-        return inSnapshot.containsKey(user);
+        return withSnapshot.contains(user);
     }
 
     /** Checks the outcome of every change, and returns how many are stored. */
@@ -171,7 +183,11 @@ final class Ledger {
                         || (change.mayBeHeld && isWhollyReplaced(change))
                         || (change.buildsOnRefusedDefaults && rest.lacksDefaults)
                         || (rest.isServerOld && change.edits.stream().anyMatch(edit -> stillBlocks(edit, outcomes))),
-                change -> Stream.of(change.needs.stream(), change.replaces.stream(), removersOfHeld(change))
+                change -> Stream.of(
+                                change.needs.stream(),
+                                change.replaces.stream(),
+                                change.follows.stream(),
+                                removersOfHeld(change))
                         .flatMap(Function.identity()),
                 outcomes);
         return withDependents(

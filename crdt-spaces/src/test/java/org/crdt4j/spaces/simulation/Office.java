@@ -42,6 +42,9 @@ final class Office implements World.Application {
 
     boolean isRuleDown;
 
+    /** Changes the price in {@link DocumentPlaces#RATE} at all servers. */
+    Runnable repricing = () -> {};
+
     private final Draw draw;
     private final Ledger ledger;
     private boolean hasContent;
@@ -72,6 +75,15 @@ final class Office implements World.Application {
         }
         if (draw.has(Feature.OWN_RULE) || draw.has(Feature.THROWING_RULE)) {
             builder.rule(this::judge);
+        }
+        if (draw.has(Feature.BUSY_SERVER)) {
+            builder.rule((user, upload) -> {
+                        if (upload.names().contains(DocumentPlaces.RATE)) {
+                            repricing.run();
+                        }
+                        return Verdict.accept();
+                    })
+                    .rule(UploadRule.readOnly(DocumentPlaces.RATE, DocumentPlaces.Priced.class, "price"));
         }
         return draw.has(Feature.READ_ONLY)
                 ? builder.rule(UploadRule.readOnly(DocumentPlaces.PLAN, DocumentPlaces.Priced.class, "price"))

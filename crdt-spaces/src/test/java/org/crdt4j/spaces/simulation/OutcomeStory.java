@@ -38,11 +38,18 @@ final class OutcomeStory implements AutoCloseable {
     private final Place<?> probes = Places.probes();
     private final List<String> steps = new ArrayList<>();
 
+    /* the moments to which the database can go back */
+    private final List<Long> backups = new ArrayList<>();
+
     OutcomeStory(Draw draw, Map<String, Integer> counts) {
         this.draw = draw;
         office = new Office(draw, ledger);
         world = new World(draw.seed, counts, office);
         faults = new Faults(world);
+        office.repricing = () -> world.servers.forEach(server -> server.run
+                .space(SPACE)
+                .document(DocumentPlaces.RATE)
+                .update(it -> it.at("price").assign(world.model.moment())));
         users = new Author(draw.places, draw.sorts(), ledger);
         List<Place<?>> open = draw.places.stream()
                 .filter(place -> !place.is(Place.Trait.PROTECTED))
@@ -70,6 +77,7 @@ final class OutcomeStory implements AutoCloseable {
         begin();
         for (int step = 0; step < STEPS; step++) {
             SplittableRandom random = draw.random("step " + step);
+            backups.add(world.model.moment());
             if (step == draw.signInStep) {
                 signIn();
             }
@@ -117,11 +125,19 @@ final class OutcomeStory implements AutoCloseable {
         for (World.Device device : world.devices) {
             if (!device.isSignedIn) {
                 note(device.name + " signs in");
+                if (draw.has(Feature.EARLY_SNAPSHOT)) {
+                    ledger.wrote(device.name, "photo");
+                    device.run
+                            .space(SPACE)
+                            .register("photo")
+                            .assign(draw.random("photo").ints(5_000).boxed().toList());
+                }
                 pass(3_000);
                 device.run.stepped().maintain();
                 pass(1_000);
+                ledger.signedIn(
+                        device.name, device.file.unrecorded().read(SPACE, 0).snapshot() != null);
                 device.signIn();
-                ledger.signedIn(device.name);
                 open(device);
             }
         }
@@ -196,6 +212,7 @@ final class OutcomeStory implements AutoCloseable {
                 office.isRuleDown = true;
                 world.agenda.after(random.nextInt(3_000), () -> office.isRuleDown = false);
             }
+            case RESTORE -> restore(device, random);
             case DISCARDING -> discardHeldWork(device);
             case EARLY_UPDATE -> {
                 if (random.nextInt(3) == 0) {
@@ -205,6 +222,39 @@ final class OutcomeStory implements AutoCloseable {
             case TIME_TO_LIVE -> skip(Office.TIME_TO_LIVE.plusMinutes(5));
             default -> world.runs().forEach(each -> each.stepped().maintain());
         }
+    }
+
+    /* One device has all that the database loses, and unsent changes too. So no change may be missing afterwards. */
+    private void restore(World.Device keeper, SplittableRandom random) {
+        List<World.Device> online =
+                world.devices.stream().filter(device -> !device.isOffline).toList();
+        world.devices.forEach(device -> setOffline(device, device != keeper));
+        pass(10_000);
+        exchange(keeper);
+        setOffline(keeper, true);
+        for (int left = random.nextInt(4); left > 0; left--) {
+            change(keeper, true, change -> users.change(change, keeper.run.space(SPACE), random));
+        }
+        backups.subList(1 + random.nextInt(backups.size()), backups.size()).clear();
+        world.servers.forEach(server -> world.kill(server.run));
+        world.database.restore(backups.get(backups.size() - 1));
+        world.servers.forEach(World.Server::start);
+        note("  the database is restored");
+        online.forEach(device -> device.isOffline = false);
+        keeper.isOffline = false;
+        exchange(keeper);
+    }
+
+    private void setOffline(World.Device device, boolean isOffline) {
+        device.isOffline = isOffline;
+        faults.disconnect(device);
+    }
+
+    private void exchange(World.Device device) {
+        if (!await(device.run.space(SPACE).sync().synced()::isDone)) {
+            throw new Finding(Finding.Kind.STUCK, report(device));
+        }
+        pass(3_000);
     }
 
     private void restrict(World.Device device, Access access, long millis) {

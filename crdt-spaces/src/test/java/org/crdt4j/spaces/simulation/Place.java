@@ -34,6 +34,8 @@ final class Place<T> {
         COUNTS,
         /** It is a list with ids. */
         ITEMS,
+        /** Its items are nodes of a tree: a title is the name of a node, and a remark is a child. */
+        NODES,
         /** A change builds on all earlier ones, as in a log or an operation-based object. */
         CHAINED,
         /** It cannot drop content, so it keeps removed values and each variant of its initial content. */

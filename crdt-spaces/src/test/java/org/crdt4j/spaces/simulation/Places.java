@@ -98,6 +98,25 @@ final class Places {
         return groups;
     }
 
+    /** Returns a tree in which a change needs only the addition of its node. */
+    static Place<?> folders() {
+        return new Places()
+                .alone(
+                        "folders",
+                        (objects, name) -> objects.operations(name, MovableTree.type()),
+                        (it, edit) -> it.update(tree -> {
+                            if (edit.item == edit) {
+                                return tree.addTop(edit.id(), edit.word());
+                            }
+                            return edit.component.equals("title")
+                                    ? tree.rename(edit.id(), edit.word())
+                                    : tree.add("child" + edit.number, edit.id(), edit.word());
+                        }),
+                        it -> it.value().toString())
+                .removing((it, edit) -> it.update(tree -> tree.remove(edit.id())))
+                .with(Place.Trait.ITEMS, Place.Trait.NODES, OVERWRITES, KEEPS_ALL, NO_DEFAULTS);
+    }
+
     /** Returns a set that gets only acceptable edits, which show whether a device can still send. */
     static Place<?> probes() {
         return new Places().set("probes", ReplicaObjects::set);

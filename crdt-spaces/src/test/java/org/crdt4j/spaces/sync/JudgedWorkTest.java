@@ -2,11 +2,15 @@
 package org.crdt4j.spaces.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
@@ -15,6 +19,7 @@ import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.tree.MovableTree;
@@ -195,5 +200,129 @@ final class JudgedWorkTest {
                         .toList());
 
         assertEquals(List.of("/a:", "a/x:added", "x/c:", "/b:renamed"), nodes);
+    }
+
+    @Test
+    void whatADeviceBringsBackIsJudgedApartFromItsQueue() {
+        Processes.done(office.confirm(() -> office.document("offer 1").write(new Offer("wall", 5))));
+        Store backup = Devices.backup(database);
+        office.document("offer 1").delete();
+        office.document("offer 2").write(new Offer("gate", 6));
+        for (int photo = 0; photo < 4; photo++) {
+            office.map("photos").put(photo, "x".repeat(30_000));
+        }
+        for (int messageBytes : new int[] {1 << 20, 64 << 10}) {
+            Device ann = offlineDevice();
+            ann.space("s").document("offer 2").write(new Offer("gate", 1));
+            var valid = ann.space("s")
+                    .sync()
+                    .confirm(() -> ann.space("s")
+                            .document("offer 2")
+                            .update(it -> it.at("title").assign("door")));
+            Server restored = devices.server(
+                    Devices.backup(backup),
+                    settings -> settings,
+                    endpoint -> endpoint.maxMessageBytes(messageBytes)
+                            .rule(UploadRule.readOnly("offer", Offer.class, "price")));
+            ann.cable().leadTo(restored.endpoint());
+
+            assertEquals(
+                    List.of(Set.of("offer 2")),
+                    workAfterSync(ann).stream().map(SetAsideWork::objects).toList());
+            Processes.done(valid);
+            for (Space each : List.of(restored.space("s"), ann.space("s"))) {
+                assertEquals(List.of("offer 2", "photos"), each.names("", "", 9));
+                assertEquals(new Offer("door", 6), each.document("offer 2").read(Offer.class));
+            }
+        }
+    }
+
+    private Device signedInAfter(Consumer<Space> use) {
+        MemoryStore file = new MemoryStore();
+        try (Spaces alone = Spaces.builder("ann").store(file).open()) {
+            use.accept(alone.space("s"));
+            alone.space("s")
+                    .register("photo")
+                    .assign(new Random(1).ints(9_000).boxed().toList());
+            Line.until(() -> file.read("s", 0).snapshot() != null);
+        }
+        return offlineOn(file);
+    }
+
+    private Device offlineOn(Store file) {
+        Cable cable = new Cable(server.endpoint());
+        cable.cut();
+        return devices.device(() -> "ann", cable, file);
+    }
+
+    @Test
+    void aRefusalOfAStateTakesOnlyTheObjectsOfItsTransactions() {
+        office.counter("made").increment(40);
+        rule = (user, upload) -> refuseIf(upload.after().counter("debit").value()
+                != upload.after().counter("credit").value());
+        Device ann = signedInAfter(space -> {
+            space.initialize(tx -> tx.document("offer").write(new Offer("untitled", 0)));
+            space.update(tx -> {
+                tx.document("offer").write(new Offer("wall", 5));
+                tx.counter("made").increment();
+            });
+            space.update(tx -> {
+                tx.counter("debit").increment();
+                tx.counter("credit").increment();
+            });
+            IntStream.range(0, 50).forEach(space.set("notes")::add);
+        });
+        Space space = ann.space("s");
+        var valid = space.sync().confirm(() -> space.set("notes").add(50));
+        var linked = space.sync().confirm(() -> space.counter("made").increment(2));
+        Processes.done(space.confirm(() -> {}));
+        Device other = offlineOn(ann.store());
+        assertEquals(3, other.space("s").counter("made").value());
+
+        List<SetAsideWork> pieces = workAfterSync(ann);
+
+        Processes.done(valid);
+        assertThrows(CompletionException.class, linked::join);
+        assertEquals(
+                List.of(Set.of("offer", "made")),
+                pieces.stream().map(SetAsideWork::objects).toList());
+        assertEquals(3, pieces.get(0).read().counter("made").value());
+        assertEquals(
+                new Offer("wall", 5), pieces.get(0).read().document("offer").read(Offer.class));
+        Line.until(() -> other.space("s").counter("made").value() == 40);
+        for (Space each : List.of(office, space, offlineOn(ann.store()).space("s"))) {
+            assertEquals(new Offer("untitled", 0), each.document("offer").read(Offer.class));
+            assertEquals(40, each.counter("made").value());
+            assertEquals(1, each.counter("debit").value());
+            assertEquals(51, each.set("notes").size());
+        }
+    }
+
+    @Test
+    void aRefusalBesideATransactionThatExceedsAMessageLetsThatTransactionGoUp() {
+        Server narrow = devices.server(
+                new MemoryStore(),
+                settings -> settings,
+                endpoint ->
+                        endpoint.maxMessageBytes(64 << 10).rule(UploadRule.readOnly("offer", Offer.class, "price")));
+        for (boolean isRefusalFirst : List.of(true, false)) {
+            String name = "first " + isRefusalFirst;
+            Device ann = devices.device("ann", narrow);
+            Space space = ann.synced(name);
+            ann.goOffline(name);
+            space.document("offer").write(new Offer("wall", isRefusalFirst ? 5 : 0));
+            space.update(tx ->
+                    IntStream.range(0, 30).forEach(key -> tx.map("rows").put(key, key + "x".repeat(5_000))));
+            space.document("offer").write(new Offer("wall", 5));
+            ann.goOnline();
+
+            assertEquals(
+                    List.of(Set.of("offer")),
+                    ann.synced(name).sync().setAside().stream()
+                            .map(SetAsideWork::objects)
+                            .toList());
+            assertEquals(30, narrow.space(name).map("rows").size());
+            assertEquals(narrow.space(name).plainValue("offer"), space.plainValue("offer"));
+        }
     }
 }
