@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.queue;
 
+import org.crdt4j.replica.initial.InitialIds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -64,7 +65,7 @@ public final class QueueLog {
         Map<Dot, Message.AnyPush> unsent = new LinkedHashMap<>();
         for (Message message : log) {
             List<Message.AnyPush> pushes = PushJoin.pushesIn(message);
-            if (!confirmed.covers(PushJoin.headerOf(message))) {
+            if (hasUnsentEntries(PushJoin.headerOf(message), confirmed)) {
                 return Optional.empty();
             } else if (pushes.stream().allMatch(push -> confirmed.covers(lastEventOf(push)))) {
                 others.add(message);
@@ -83,7 +84,11 @@ public final class QueueLog {
         return Optional.of(new Parts(others, List.copyOf(unsent.values())));
     }
 
-    /**
+    /* Initial content is never issued again, so a state may have it. Content that the device has given up is never confirmed. */
+private static boolean hasUnsentEntries(VersionVector state, VersionVector confirmed) {
+return !confirmed.covers(state) && state.origins().stream().anyMatch(origin -> !InitialIds.isInitial(origin) && state.get(origin) > confirmed.get(origin)); }
+
+/**
      * Describes an entry.
      *
      * @param maxBytes the size of the largest value that the server takes

@@ -114,9 +114,10 @@ final class Backlog {
                 .toList();
     }
 
-    /** Returns all entries that have not been stored, also those of initial content. */
+    /** Returns all entries that have not been stored, also those of initial content unless the log has that only in a state. */
     List<Entry> all() {
-        return entriesBeyond(confirmed);
+        List<Entry> all = entriesBeyond(confirmed.join(droppedContent()));
+return all.isEmpty() ? Stream.concat(waiting.stream(), heldEntries().stream()).toList() : all;
     }
 
     /** Returns the present version of the space, without the unconfirmed events of some identities. */

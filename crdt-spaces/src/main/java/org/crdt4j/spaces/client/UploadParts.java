@@ -115,7 +115,7 @@ if (!client.connection.supports(Capability.RULE) && (track.form == UploadForm.ST
         ReplicaHost host = ReplicaHost.of(backlog.loaded.replica());
         UnsentState.Lost lost = host.unsent()
                 .asState()
-                .lost(this::logWithNewIdentity, server, backlog.confirmed, partBytes, wholeBytes)
+                .lost(this::logWithNewIdentity, server.join(track.heldBack.refusedContent()), backlog.confirmed, partBytes, wholeBytes)
                 .orElse(null);
         if (lost == null) {
             return List.of();
