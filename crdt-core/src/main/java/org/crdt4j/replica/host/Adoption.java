@@ -166,20 +166,23 @@ public final class Adoption {
                 Rights transfer = own.transfer(Exact.toLong(own.ownRights()), InitialIds.SHARED);
                 if (!transfer.isBottom()) {
                     byte[] delta = codec.encode(BoundedCounter.type().format(), transfer);
-                    append(writer, Message.Row.ofDelta(entry.name(), BoundedCounter.type(), delta));
+                    append(
+                            writer,
+                            entry.clock().contiguous(writer),
+                            Message.Row.ofDelta(entry.name(), BoundedCounter.type(), delta));
                 }
             }
             endsOnAnObject |= !ObjectNames.isInternal(entry.name())
                     && entry.clock().contiguous(writer) == target.version().get(writer);
         }
         if (!endsOnAnObject) {
-            append(writer, EmptyEvents.row(codec));
+            append(writer, target.version().get(writer), EmptyEvents.row(codec));
         }
     }
 
-    private void append(ReplicaId writer, Message.Row row) {
+    private void append(ReplicaId writer, long previous, Message.Row row) {
         long last = target.version().get(writer);
-        add(encode(new Message.Push(writer, last + 1, last + 1, last, row)));
+        add(encode(new Message.Push(writer, last + 1, last + 1, previous, row)));
     }
 
     private byte[] encode(Message.AnyPush push) {

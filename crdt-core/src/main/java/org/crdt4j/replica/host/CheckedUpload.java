@@ -115,7 +115,7 @@ public final class CheckedUpload {
     public UploadReview review(VersionVector confirmed, UploadReview.Sender sender, @Nullable UploadReview previous) {
         Review.Terms terms = new Review.Terms(confirmed, sender.takesRanges(), sender.linked());
         return host.atomically(() -> {
-            Review.Separation separation = sender.reissues()
+            Supplier<Review.Separation> separation = () -> sender.reissues()
                     ? new ServerReplay(state, parts.lock(), parts.knownTypes())
                     : Review.Separation.NONE;
             Review review = new Review(

@@ -78,8 +78,13 @@ public final class UnsentState {
         return messages.divide(messages.read(whole.messages(), whole.replacements()), confirmed)
                 .map(divided -> {
                     try (Replica copy = queue.read(objects, divided.confirmed(), whole.settings())) {
-                        List<byte[]> parts =
-                                ReplicaHost.of(copy).sending().upload(server, partBytes, wholeBytes, () -> messages.encodePlainly(divided.confirmed()));
+                        List<byte[]> parts = ReplicaHost.of(copy)
+                                .sending()
+                                .upload(
+                                        server,
+                                        partBytes,
+                                        wholeBytes,
+                                        () -> messages.encodePlainly(divided.confirmed()));
                         return new Lost(
                                 parts,
                                 messages.encode(pushesIn(parts)
@@ -96,9 +101,11 @@ public final class UnsentState {
     /** Joins some sets of objects with those that the transactions beyond a version link; empty if the replica may have dropped some of these links. */
     public Optional<List<List<String>>> linkedObjects(VersionVector seen, List<List<String>> known) {
         Collection<AtomicEvents.Event> events = state.history().atomic().all();
-        List<List<String>> transactions = new ArrayList<>(known); events.stream()
+        List<List<String>> transactions = new ArrayList<>(known);
+        events.stream()
                 .filter(event -> !seen.covers(event.origin(), event.last()))
-                .map(AtomicEvents.Event::names).forEach(transactions::add);
+                .map(AtomicEvents.Event::names)
+                .forEach(transactions::add);
         return events.size() < AtomicEvents.MAX_EVENTS
                 ? Optional.of(new LinkedObjects(transactions).sets())
                 : Optional.empty();

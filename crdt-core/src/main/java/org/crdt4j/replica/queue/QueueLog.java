@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.queue;
 
-import org.crdt4j.replica.initial.InitialIds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,6 +27,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.op.OperationLog;
+import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.RowFilter;
@@ -85,10 +85,13 @@ public final class QueueLog {
     }
 
     /* Initial content is never issued again, so a state may have it. Content that the device has given up is never confirmed. */
-private static boolean hasUnsentEntries(VersionVector state, VersionVector confirmed) {
-return !confirmed.covers(state) && state.origins().stream().anyMatch(origin -> !InitialIds.isInitial(origin) && state.get(origin) > confirmed.get(origin)); }
+    private static boolean hasUnsentEntries(VersionVector state, VersionVector confirmed) {
+        return !confirmed.covers(state)
+                && state.origins().stream()
+                        .anyMatch(origin -> !InitialIds.isInitial(origin) && state.get(origin) > confirmed.get(origin));
+    }
 
-/**
+    /**
      * Describes an entry.
      *
      * @param maxBytes the size of the largest value that the server takes

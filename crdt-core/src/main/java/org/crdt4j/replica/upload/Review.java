@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
@@ -89,7 +90,7 @@ public final class Review {
 
     private final Codec codec;
     private final KnownTypes types;
-    private final Separation separation;
+    private final Separations separations;
     private final Trial trial;
     private final List<Message.AnyPush> broughtBack = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
@@ -113,12 +114,12 @@ public final class Review {
             List<Message.AnyPush> checked,
             UploadDeltas deltas,
             Terms terms,
-            Separation separation,
+            Supplier<Separation> separation,
             @Nullable Review previous) {
         this.terms = terms;
         refused = new RefusedPushes(terms.namesAll);
         this.types = types;
-        this.separation = separation;
+        separations = new Separations(separation);
         codec = state.codec();
         trial = new Trial(state, lock, previous == null ? null : previous.trial);
         List<Effect> earlier = new ArrayList<>();
@@ -149,7 +150,7 @@ public final class Review {
         } else if (effects.size() == 1) {
             return Map.of(all.events(), reason.get());
         }
-        broughtBack.forEach(push -> separation.next(push).accept.run());
+        broughtBack.forEach(push -> separations.take(push, true));
         for (int index = 0; index < effects.size() && !refused.isFull(); index++) {
             askAbout(effects.get(index), judge);
         }
@@ -218,7 +219,7 @@ public final class Review {
     }
 
     private void askAbout(Effect push, Judge judge) {
-        Separated separated = separation.next(push.pushes.get(0));
+
         List<RefusedPushes.Group> needed = refused.neededBy(push);
         Optional<Effect> joined = RefusedPushes.joined(needed, push);
         Optional<String> reason = joined.isPresent()
@@ -226,16 +227,17 @@ public final class Review {
                 : Optional.of(needed.get(0).reason());
         if (reason.isEmpty()) {
             refused.corrected(needed, joined.orElseThrow());
-            separated.accept.run();
-        } else if (!needed.isEmpty() && isAcceptedAlone(push, separated, judge)) {
+            separations.corrected(joined.orElseThrow());
+            separations.take(push.pushes.get(0), true);
+        } else if (!needed.isEmpty() && isAcceptedAlone(push, judge)) {
             needed.forEach(refused::close); // a correction would now meet the separated push in the trial
-            separated.accept.run();
+            separations.take(push.pushes.get(0), true);
         } else {
             /* Its elements are then removed in the trial, and no correction could show them. */
             Effect placeholders = push.placeholders();
             trial.keep(trial.attempt(placeholders));
             refused.add(needed, push, reason.get(), placeholders.deltas.isEmpty() ? joined.orElse(null) : null);
-            separated.refuse.run();
+            separations.take(push.pushes.get(0), false);
         }
     }
 
@@ -248,11 +250,12 @@ public final class Review {
         return reason;
     }
 
-    private boolean isAcceptedAlone(Effect push, Separated separated, Judge judge) {
-        if (separated.push.isEmpty()) {
+    private boolean isAcceptedAlone(Effect push, Judge judge) {
+        Optional<Message.AnyPush> separated = separations.alone(push);
+        if (separated.isEmpty()) {
             return false;
         }
-        Effect alone = Effect.of(separated.push.get(), row -> ObjectDelta.decode(row, types.find(row.type()), codec));
+        Effect alone = Effect.of(separated.get(), row -> ObjectDelta.decode(row, types.find(row.type()), codec));
         Optional<String> reason = keepIfAccepted(alone, judge);
         reason.ifPresent(why -> refused.refusedAlone(push, why));
         return reason.isEmpty();

@@ -117,7 +117,9 @@ final class Backlog {
     /** Returns all entries that have not been stored, also those of initial content unless the log has that only in a state. */
     List<Entry> all() {
         List<Entry> all = entriesBeyond(confirmed.join(droppedContent()));
-return all.isEmpty() ? Stream.concat(waiting.stream(), heldEntries().stream()).toList() : all;
+        return all.isEmpty()
+                ? Stream.concat(waiting.stream(), heldEntries().stream()).toList()
+                : all;
     }
 
     /** Returns the present version of the space, without the unconfirmed events of some identities. */

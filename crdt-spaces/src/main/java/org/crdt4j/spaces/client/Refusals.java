@@ -50,7 +50,9 @@ record Refusals(
 
     /** Takes the refusal. Returns false if the space had to leave the device. */
     boolean take() {
-        if (reason.kind() == SyncReason.Kind.RULE && upload.plan().isFollowed() && upload.plan().bringsBackOnly()) {
+        if (reason.kind() == SyncReason.Kind.RULE
+                && upload.plan().isFollowed()
+                && upload.plan().bringsBackOnly()) {
             track.dropUpload();
             if (server.equals(upload.from())) { // otherwise another client may have brought back the same changes
                 track.refuse(reason);

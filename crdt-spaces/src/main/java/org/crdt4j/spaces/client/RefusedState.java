@@ -75,8 +75,9 @@ final class RefusedState {
     /** Takes the refusal. Returns false if the refused changes cannot be separated from the others. */
     boolean take() {
         /* A part may lack some objects of a set, and the user may have linked further ones since the upload was made. */
-        Optional<List<List<String>>> linked =
-                state.linkedObjects(refusal.server(), Objects.requireNonNull(refusal.upload().plan().linked()).objects());
+        Optional<List<List<String>>> linked = state.linkedObjects(
+                refusal.server(),
+                Objects.requireNonNull(refusal.upload().plan().linked()).objects());
         for (List<String> names : linked.orElse(List.of())) {
             reasonOf(names).ifPresent(reason -> names.forEach(name -> reasons.putIfAbsent(name, reason)));
         }

@@ -110,12 +110,20 @@ final class UploadParts {
      * One state of all that a restored server lacks would show the removals of other users to its rule as changes of this one, and a value that
      * the server cannot take would stop all of it. Without a rule, that state is still the last attempt, since the user may have made room.
      */
-private List<byte[]> lostChanges() {
-if (!client.connection.supports(Capability.RULE) && (track.form == UploadForm.STATE || backlog.confirmed.covers(backlog.version))) { return List.of(); }
+    private List<byte[]> lostChanges() {
+        if (!client.connection.supports(Capability.RULE)
+                && (track.form == UploadForm.STATE || backlog.confirmed.covers(backlog.version))) {
+            return List.of();
+        }
         ReplicaHost host = ReplicaHost.of(backlog.loaded.replica());
         UnsentState.Lost lost = host.unsent()
                 .asState()
-                .lost(this::logWithNewIdentity, server.join(track.heldBack.refusedContent()), backlog.confirmed, partBytes, wholeBytes)
+                .lost(
+                        this::logWithNewIdentity,
+                        server.join(track.heldBack.refusedContent()),
+                        backlog.confirmed,
+                        partBytes,
+                        wholeBytes)
                 .orElse(null);
         if (lost == null) {
             return List.of();

@@ -15,6 +15,8 @@ import org.crdt4j.replica.ReplicaObjects;
  * stays in its space and is sent as soon as the server takes it. Other work is never sent; read it, and repeat the changes that the user still
  * wants. Applications do not implement this interface. Thread-safe.
  *
+ * <p>Consecutive changes that a rule refuses in one upload with one message are one piece of work.
+ *
  * <p>Revoked work is not sent if the space was deleted in the meantime, or if it has initial content for an object that has since got other
  * initial content. If it builds on changes that a restored database lacks, its space is {@code REFUSED} until another client brings those
  * changes back or the work is discarded.
@@ -42,7 +44,8 @@ public interface SetAsideWork {
      * Returns the objects with only what these changes have written: the entries that were put, the fields that were set, the text that was
      * typed, the amounts that were counted. What the server already had is absent. An edited item of a list that merges by id has its id and the
      * changed fields; the other components of its record have their defaults. Operations of an operation-based object show their effect on an
-     * empty object. A removal or a move shows nothing, but {@link #objects} has the name of its object.
+     * empty object; a node of a tree that they need is at the top, without its name. A removal or a move in a list shows nothing,
+     * but {@link #objects} has the name of its object.
      *
      * <p>A warning names the cause if the result may have less than the work has, or more than the user has done. That happens when a change has
      * a class that this version of the application lacks, or exceeds a limit of the codec. The work itself is complete.

@@ -15,15 +15,21 @@ import java.util.List;
  * }</pre>
  *
  * <p>The rule is first asked about the combined effect of an upload. If it refuses that, it is asked about each change or transaction in turn. It
- * is asked again if an object that it has used changes meanwhile, so it should have no side effects. Several threads call it at once. It holds no
- * lock and may block, which delays only that client.
+ * is asked again if an object that it has used changes meanwhile, so it should have no side effects. A verdict counts only if all that the rule
+ * has read is from one moment. Several threads call it at once. It holds no lock and may block, which delays only that client. Reading a tree or
+ * a Yjs document in {@code before()} copies that object.
+ *
+ * <p>If an assignment of the user loses to a newer one, the rule is asked once more, with the user's value in {@code after()}. That is not done
+ * for defaults, for items of a movable list, and for operation-based objects.
  *
  * <p>Each server asks about the space as it has it. So changes that are valid alone can be invalid together if several servers take them at once.
  *
  * <p>What clients upload again after a restore of the database was accepted before, and is not checked again.
  *
- * <p>Sometimes a device cannot send its changes one by one, and sends the content that results from them as one state. The server cannot tell
- * the changes apart then, so a refusal sets aside all unsent changes of that space, and a value that the server cannot take is not held back. A
+ * <p>Sometimes a device cannot send its changes one by one, and sends the content that results from them as one state. The server then judges
+ * each object together with those that a transaction has changed with it, and a refusal sets aside all unsent changes of these objects. It sets
+ * aside those of the whole space if the client or the server is older than release 0.6.0, if transactions link more than 65,536 objects, or if
+ * the device cannot separate them from held-back content or from what a restore has lost. A value that the server cannot take is not held back. A
  * value that was held back before delays a state only if the state has other changes of its object. A device sends a state in these cases:
  *
  * <ul>
@@ -32,7 +38,6 @@ import java.util.List;
  *   <li>A snapshot has merged changes from before the first sign-in. Even without one, changes of that time that were stored together are one
  *       change.
  *   <li>The changes are dated more than a minute ahead of the server's clock.
- *   <li>The device also has to send data that the server has lost in a restore.
  * </ul>
  *
  * @param <U> the application's class for a user

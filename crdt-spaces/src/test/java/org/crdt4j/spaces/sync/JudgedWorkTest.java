@@ -114,6 +114,20 @@ final class JudgedWorkTest {
     }
 
     @Test
+    void aCountIsJudgedWithItsTrueTotalAfterACorrectionAndARefusal() {
+        rule = (user, upload) -> refuseIf(
+                !Set.of(0L, 1L, 3L).contains(upload.after().counter("n").value()));
+        Device ann = offlineDevice();
+        var counter = ann.space("s").counter("n");
+        counter.increment(50);
+        counter.reset();
+        List.of(1, 70, 2).forEach(counter::increment);
+
+        assertEquals(70, workAfterSync(ann).get(0).read().counter("n").value());
+        assertEquals(3, office.counter("n").value());
+    }
+
+    @Test
     void aSlowServerDoesNotStoreWhatAnotherHasRefused() {
         CompletableFuture<Void> asked = new CompletableFuture<>();
         CompletableFuture<Void> answered = new CompletableFuture<>();
