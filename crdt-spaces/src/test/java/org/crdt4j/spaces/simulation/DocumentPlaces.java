@@ -225,7 +225,8 @@ final class DocumentPlaces {
                 shown("tasks"),
                 place -> place.removing((it, edit) -> tasks(it).remove(edit.id()))
                         .moving((it, edit) -> tasks(it).moveToEnd(edit.id()))
-                        .with(ANY_STRING, ITEMS));
+                        .hiding((it, edit) -> it.at("tasks", edit.id(), edit.component).value())
+.with(ANY_STRING, ITEMS));
     }
 
     private static void writeItem(Document document, Edit edit) {

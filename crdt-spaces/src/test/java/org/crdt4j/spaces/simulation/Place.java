@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.simulation;
 
+import java.util.function.BiFunction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -67,6 +68,7 @@ final class Place<T> {
     private BiConsumer<T, Edit> remove;
     private BiConsumer<T, Edit> move;
     private Consumer<T> clear;
+    private BiFunction<T, Edit, Object> hidden = (it, edit) -> "";
 
     Place(String name, Site<T> site, BiConsumer<T, Edit> write, Function<T, Object> query) {
         this.name = name;
@@ -94,6 +96,20 @@ final class Place<T> {
     Place<T> clearing(Consumer<T> how) {
         clear = how;
         return this;
+    }
+
+    /** Sets how to read the component of an edit even if its item is gone. */
+    Place<T> hiding(BiFunction<T, Edit, Object> how) {
+        hidden = how;
+        return this;
+    }
+
+    /** Returns the edits that the objects store in items which may have expired, and which their values therefore need not show. */
+    Stream<Edit> inExpiredItems(ReplicaObjects objects) {
+        return edits.stream()
+                .filter(edit -> edit.item != edit && edit.item.mayHaveExpired)
+                .filter(edit -> Edit.numbersIn(site.read(objects, key(edit), it -> hidden.apply(it, edit)))
+                        .contains(edit.number));
     }
 
     boolean is(Trait trait) {
