@@ -165,7 +165,10 @@ final class RefusedState {
                 LastStep.of(lastStep).number() + 1, client.device.time().instant(), CausalContext.empty());
         /* The initial content follows the state as a push, so that it can be sent alone. */
         if (!client.setAsideStore.record(track, lastStep, step, pieces, List.of(), List.of())
-                || !store.snapshot(track.space, loaded.head(), Entries.pack(concat(next.messages(), content)))) {
+                || !store.snapshot(
+                        track.space,
+                        loaded.head(),
+                        Entries.pack(concat(next.messages(), concat(content, droppedContent()))))) {
             throw new ReissueStep.Postponed();
         }
         long unused = loaded.unconfirmed().receive(LogRead.REPLACEMENTS, stored -> {
@@ -173,7 +176,18 @@ final class RefusedState {
             stored.addAll(next.replacements());
         });
         report(pieces, CausalContext.of(backlog.version).minus(known.snapshot()));
+        UnsentNotes.drop(store, loaded, reasons.keySet());
         return true;
+    }
+
+    /* No server may ever get the initial content that the device has given up. Without its pushes, the log would never be a queue again. */
+    private List<byte[]> droppedContent() {
+        InitialContent initial = ReplicaHost.of(loaded.replica()).initial();
+        List<byte[]> content = new Claims(client.spaces.deviceStore(), track.space)
+                .messagesOf(initial.withdrawnUnsent(refusal.server()).origins().stream()
+                        .filter(InitialContent::isContent)
+                        .toList());
+        return concat(content, content.stream().map(initial::withdrawalOf).toList());
     }
 
     /* Returns the events that are known to be refused, and collects all events of which the objects are known. */

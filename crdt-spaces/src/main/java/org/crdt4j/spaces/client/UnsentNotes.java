@@ -5,10 +5,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.host.OwnChanges;
+import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Input;
@@ -39,6 +42,18 @@ final class UnsentNotes {
         List<byte[]> parts = Entries.unpack(mark);
         VersionVector from = VersionDiff.read(new Input(parts.get(0))).applyTo(VersionVector.empty());
         return atServer.covers(from) ? parts.subList(1, parts.size()) : List.of();
+    }
+
+    /** Deletes the notes of objects whose unsent changes have left their space. */
+    @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
+    static void drop(Store store, DeviceSpace loaded, Set<String> objects) {
+        byte[] before = store.mark(loaded.name(), MARK);
+        if (before != null) {
+            SharedLog log = ReplicaHost.of(loaded.replica()).log();
+            List<byte[]> parts = new ArrayList<>(Entries.unpack(before));
+            parts.subList(1, parts.size()).removeIf(note -> objects.containsAll(log.objectsIn(List.of(note))));
+            store.mark(loaded.name(), loaded.generation().number(), MARK, before, Map.of(MARK, Entries.pack(parts)));
+        }
     }
 
     /** Writes the notes for a log that a snapshot is about to replace, or deletes them if all was sent. */

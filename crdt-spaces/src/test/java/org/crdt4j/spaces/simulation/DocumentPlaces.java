@@ -225,8 +225,9 @@ final class DocumentPlaces {
                 shown("tasks"),
                 place -> place.removing((it, edit) -> tasks(it).remove(edit.id()))
                         .moving((it, edit) -> tasks(it).moveToEnd(edit.id()))
-                        .hiding((it, edit) -> it.at("tasks", edit.id(), edit.component).value())
-.with(ANY_STRING, ITEMS));
+                        .hiding((it, edit) ->
+                                it.at("tasks", edit.id(), edit.component).value())
+                        .with(ANY_STRING, ITEMS));
     }
 
     private static void writeItem(Document document, Edit edit) {

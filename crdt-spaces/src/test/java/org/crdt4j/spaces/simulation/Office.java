@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.simulation;
 
-import java.util.stream.Stream;
 import static org.crdt4j.spaces.simulation.Place.Trait.FOR_EACH_EDIT;
 import static org.crdt4j.spaces.simulation.Place.Trait.KEEPS_ALL;
 import static org.crdt4j.spaces.simulation.Place.Trait.NO_DEFAULTS;
@@ -12,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.register.StageRegister;
 import org.crdt4j.replica.ReplicaObjects;
@@ -120,7 +120,8 @@ final class Office implements World.Application {
         return draw.places.stream()
                 .filter(place -> !place.is(PROTECTED))
                 .filter(place -> upload.names().stream().anyMatch(name -> name.startsWith(place.prefix())))
-                .flatMap(place -> Stream.concat(Author.seen(place, upload.after()).stream(), place.inExpiredItems(upload.after())))
+                .flatMap(place -> Stream.concat(
+                        Author.seen(place, upload.after()).stream(), place.inExpiredItems(upload.after())))
                 .filter(edit -> edit.sort == Edit.Sort.FORBIDDEN)
                 .findFirst()
                 .map(edit -> Verdict.refuse("number " + edit.number + " is forbidden"))
