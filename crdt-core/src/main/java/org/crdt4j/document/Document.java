@@ -184,9 +184,13 @@ public final class Document
         return new OutermostRecord(this, Policy.ofAny(type)).find().map(type::cast);
     }
 
-    /** Returns whether the document is vacant, or has only a part of a record that was deleted beside an edit. */
+    /** Like {@link #findAny}, but throws for a data class that lacks a property without having been deleted. */
     @InternalApi
-    public boolean lacksRecord(Policy<?> policy) {
+    public <T> Optional<T> readUnlessAbsent(Class<T> type) {
+        return lacksRecord(Policy.ofAny(type)) ? Optional.empty() : Optional.of(readAny(type));
+    }
+
+    private boolean lacksRecord(Policy<?> policy) {
         return isVacant() || new OutermostRecord(this, policy).isRemoved();
     }
 

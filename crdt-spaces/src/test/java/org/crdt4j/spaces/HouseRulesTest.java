@@ -134,7 +134,7 @@ final class HouseRulesTest {
             "codec.ClassLayout",
             "codec.ClassLayouts",
             "document.Document.hiddenParts",
-            "document.Document.readAny",
+            "document.Document.readUnlessAbsent",
             "document.Policy",
             "document.ProtectedItems",
             "replica.Replica.readTogether",

@@ -69,10 +69,7 @@ final class DocumentsRule<U> implements UploadRule<U> {
                             faults.put(path.names(), reasonOf(refusal));
                         }
                     });
-            Optional<?> unused = objects.document(name)
-                    .read(document -> document.lacksRecord(Policy.ofAny(type))
-                            ? Optional.empty()
-                            : Optional.of(document.readAny(type)));
+            Optional<?> unused = objects.document(name).read(document -> document.readUnlessAbsent(type));
         } catch (RuntimeException unreadable) { // the constructor of the record may throw anything
             faults.put(List.of(), reasonOf(unreadable));
         }
