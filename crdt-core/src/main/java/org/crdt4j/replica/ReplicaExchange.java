@@ -79,6 +79,9 @@ public sealed interface ReplicaExchange permits Replica {
      * Calls a sink with a message for each local change, to be sent to all peers. If one is lost, {@link Replica#digest} repairs that
      * later.
      *
+     * <p>The sink runs on a thread that writes, so it should only put the bytes into a queue. A slow sink misses messages, and peers then
+     * get those changes only when they next compare their data.
+     *
      * @param sink receives the bytes; called outside of any lock
      */
     Subscription onPush(Consumer<byte[]> sink);

@@ -12,6 +12,10 @@ import org.crdt4j.replica.Subscription;
 /**
  * The synchronisation of one space of a client; see {@link org.crdt4j.spaces.Space#sync}. A space is synchronised from its first use, also
  * after a restart, whether or not this is called. Thread-safe.
+ *
+ * <p>A change reaches another client after two commits, one on the sender's device and one at the server. A broken upload goes on after
+ * its last part. A broken download goes on where it stopped, also after a restart of the app and at another server. If the space has
+ * changed in the meantime, the data around each change is sent again.
  */
 public interface SpaceSync {
 

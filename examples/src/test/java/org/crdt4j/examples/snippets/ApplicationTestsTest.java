@@ -37,7 +37,6 @@ class ApplicationTestsTest {
 
     @Test
     void network() throws InterruptedException {
-        // snippet: test-network
         InMemoryNetwork network = new InMemoryNetwork(new Random(7));
         try (Replica eu = Replica.builder("eu").open();
                 Replica us = Replica.builder("us").open();
@@ -53,7 +52,6 @@ class ApplicationTestsTest {
             assertTrue(us.await(eu.version(), Duration.ofMinutes(1))); // no sleep: it returns when the change is there
             assertEquals(1, us.counter("sold").value());
         }
-        // end
     }
 
     @Test

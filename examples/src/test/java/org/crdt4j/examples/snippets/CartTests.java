@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: test-conflict
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Set;
@@ -9,6 +8,7 @@ import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
 class CartTests {
+    // snippet: test-conflict
     @Test
     void addingWinsOverAConcurrentRemoval() {
         try (Replica eu = Replica.builder("eu").open();
@@ -30,5 +30,5 @@ class CartTests {
         one.deltasSince(other.version()).forEach(other::receive);
         other.deltasSince(one.version()).forEach(one::receive);
     }
+    // end
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: plan-device
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Set;
@@ -18,11 +17,13 @@ public class Device {
     static Spaces open(String user, Codec codec) {
         Path file = Path.of(System.getProperty("data", "data"), user + ".db");
         URI server = URI.create(System.getProperty("server", "ws://127.0.0.1:7410/spaces"));
+        // snippet: plan-device
         return Spaces.builder(user)
                 .store(JdbcStore.file(file))
                 .codec(codec)
                 .server(server, () -> "token-of-" + user)
                 .open();
+        // end
     }
 
     /** Waits until the device and the server agree, or until there is a reason why they cannot. */
@@ -44,4 +45,3 @@ public class Device {
         }
     }
 }
-// end

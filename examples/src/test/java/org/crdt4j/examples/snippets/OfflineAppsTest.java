@@ -100,12 +100,10 @@ final class OfflineAppsTest {
         Queue<Object> screen = new ConcurrentLinkedQueue<>();
         Consumer<Object> show = screen::add;
 
-        // snippet: offline-screen
         var bobs = bob.space("list/family").<String>movableList("items");
         bobs.onChange(first -> show.accept(first), change -> show.accept(bobs.elements()));
 
         ann.space("list/family").<String>movableList("items").add("milk"); // Bob's screen shows [milk]
-        // end
         until(() -> screen.contains(List.of("milk")));
 
         server.close();
@@ -130,11 +128,9 @@ final class OfflineAppsTest {
         Queue<Object> screen = new ConcurrentLinkedQueue<>();
         Consumer<Object> show = screen::add;
 
-        // snippet: offline-status
         Space family = ann.space("list/family");
         family.sync().onStatus(status -> show.accept(status.state()));
         family.sync().confirm(() -> family.counter("visits").increment()).get(); // the server has stored it
-        // end
         until(() -> screen.contains(SyncStatus.State.STORED));
 
         Space news = ann.space("news");

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: plan-app
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -12,9 +11,11 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 
 public class PlanApp {
+    // snippet: plan-app
     record Task(UUID id, String title, boolean done) {}
 
     record Plan(@MergeById("id") List<Task> tasks) {}
+    // end
 
     /** The arguments are a user and one of: show, add TITLE, tick NUMBER, reword NUMBER TITLE. */
     public static void main(String[] arguments) {
@@ -46,4 +47,3 @@ public class PlanApp {
         }
     }
 }
-// end

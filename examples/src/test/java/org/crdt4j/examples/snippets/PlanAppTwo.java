@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: plan-app-two
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -13,6 +12,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 
 public class PlanAppTwo {
+    // snippet: plan-app-two
     record Task(UUID id, String text, boolean done, boolean urgent) {}
 
     record Plan(@MergeById("id") List<Task> tasks) {}
@@ -23,6 +23,7 @@ public class PlanAppTwo {
             .added("urgent", false);
 
     static final Codec CODEC = Codec.builder().register(Task.class, 100, TASKS).build();
+    // end
 
     /** The arguments are a user and one of: show, urgent TEXT. */
     public static void main(String[] arguments) {
@@ -46,4 +47,3 @@ public class PlanAppTwo {
         }
     }
 }
-// end

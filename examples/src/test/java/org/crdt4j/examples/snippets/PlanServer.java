@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: plan-server
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -21,6 +20,7 @@ public class PlanServer {
         }
     }
 
+    // snippet: plan-server
     static Spaces open() {
         Path file = Path.of(System.getProperty("data", "data"), "server.db");
         return Spaces.builder("server").store(JdbcStore.file(file)).open();
@@ -35,5 +35,5 @@ public class PlanServer {
                 .build();
         return SocketServer.builder().port(port).endpoint("/spaces", endpoint).start();
     }
+    // end
 }
-// end

@@ -74,12 +74,10 @@ final class RecipesTest {
 
     private static SpaceEndpoint withProtectedPrice(Spaces spaces) {
         Authenticator<String> users = USERS;
-        // snippet: recipe-protected
         SpaceEndpoint endpoint = SpaceEndpoint.builder(spaces, users, (user, space) -> Access.WRITE)
                 .rule(UploadRule.documents("job", Job.class))
                 .rule(UploadRule.readOnly("job", Job.class, "price"))
                 .build();
-        // end
         return endpoint;
     }
 
@@ -111,7 +109,6 @@ final class RecipesTest {
         }
     }
 
-    // snippet: recipe-assignments
     static final class Assignments {
         private final Map<String, String> userOfJob = new ConcurrentHashMap<>(); // stands for a table of yours
         final SpaceEndpoint endpoint;
@@ -141,7 +138,6 @@ final class RecipesTest {
             }
         }
     }
-    // end
 
     @Test
     void assignedJob_comesToTheDevice_andItsUnsentNoteIsKeptWhenItIsTakenAway() {
@@ -192,7 +188,6 @@ final class RecipesTest {
         return lines;
     }
 
-    // snippet: recipe-jwt
     static Authenticator<String> usersOf(JWKSource<SecurityContext> keys, String issuer) {
         var tokens = new DefaultJWTProcessor<SecurityContext>();
         tokens.setJWSKeySelector(new JWSVerificationKeySelector<>(JWSAlgorithm.RS256, keys));
@@ -208,7 +203,6 @@ final class RecipesTest {
             }
         };
     }
-    // end
 
     private static String token(RSAKey key, String audience, Duration validity) throws JOSEException {
         JWTClaimsSet claims = new JWTClaimsSet.Builder()
@@ -222,7 +216,6 @@ final class RecipesTest {
         return token.serialize();
     }
 
-    // snippet: recipe-logout
     static boolean tryLogOut(Spaces device, Duration patience) {
         try {
             device.sync().sendAll(patience).join();
@@ -232,7 +225,6 @@ final class RecipesTest {
         device.close();
         return true;
     }
-    // end
 
     @Test
     @Tag("slow")
@@ -268,14 +260,12 @@ final class RecipesTest {
         }
     }
 
-    // snippet: recipe-photo
     static void attach(Space job, byte[] photo, Path toUpload) throws IOException, NoSuchAlgorithmException {
         String hash =
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(photo));
         Files.write(toUpload.resolve(hash), photo); // first the file, so that no hash is without one
         job.<String>set("photos").add(hash);
     }
-    // end
 
     @Test
     void photo_isAFile_andOnlyItsHashIsSynchronised(@TempDir Path toUpload) throws Exception {
@@ -291,7 +281,6 @@ final class RecipesTest {
         }
     }
 
-    // snippet: recipe-view
     static SpaceFollower follow(Spaces spaces, DataSource database) {
         String row = "insert into jobs values (?, ?) on conflict (space) do update set done = excluded.done";
         String mail = "insert into outbox values (?, false) on conflict do nothing";
@@ -309,7 +298,6 @@ final class RecipesTest {
             }
         });
     }
-    // end
 
     @Test
     void completedJob_hasOneRowInTheOutbox_howeverOftenItChanges(@TempDir Path folder) throws SQLException {

@@ -104,14 +104,12 @@ final class TextSnippetsTest {
     private void showUndo() {
         ReplicatedText notes = replica.text("notes");
         other.text("notes").append("Hello");
-        // snippet: text-undo
         notes.append(", world");
         other.text("notes").append("!"); // someone else
         notes.undo();
         System.out.println(notes); // Hello!
         notes.redo();
         System.out.println(notes); // Hello, world!
-        // end
     }
 
     @Test
@@ -139,7 +137,6 @@ final class TextSnippetsTest {
     }
 
     private void showList() {
-        // snippet: list
         ReplicatedList<String> tasks = replica.list("tasks");
         tasks.add("paint");
         tasks.add(0, "sand");
@@ -147,7 +144,6 @@ final class TextSnippetsTest {
         for (String task : tasks) {
             System.out.println(task); // sand
         }
-        // end
     }
 
     private void showRichText() {

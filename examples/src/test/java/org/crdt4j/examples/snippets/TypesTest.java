@@ -187,7 +187,6 @@ final class TypesTest {
     }
 
     private static void showTree() {
-        // snippet: tree
         HybridClock clock = new HybridClock(InstantSource.system());
         var ann = new OpReplica<>(new MovableTree<String, String>(), ReplicaId.random(), clock);
         var bob = new OpReplica<>(new MovableTree<String, String>(), ReplicaId.random(), clock);
@@ -201,7 +200,6 @@ final class TypesTest {
 
         System.out.println(ann.object().path("f1") + " " + bob.object().path("f1"));
         // [f2, f1] [f2, f1]: the earlier move counts, the later one would make a cycle
-        // end
     }
 
     @Test

@@ -30,6 +30,24 @@ import org.jspecify.annotations.Nullable;
  * <p>The follower records its progress in the same transaction, so no change is missed. Start it under the same name in every process: one
  * of them at a time calls the handler. If the handler fails for a space, that space is tried again later, and the others go on. A new name
  * begins with all spaces that exist. Thread-safe.
+ *
+ * <p><strong>Transactions.</strong> On PostgreSQL the isolation level is read committed, and the follower commits only after the changes
+ * that the handler has read are confirmed. SQLite has one writer for each file, so there the follower commits first, and calls the handler
+ * again if a change is dropped. Followers in one file take turns. A failed space is tried again after a second, and then after pauses that
+ * double up to five minutes.
+ *
+ * <p><strong>Connections.</strong> A pool that is shared with the spaces needs two connections beyond those that the application holds,
+ * for any number of followers and calls of {@link #catchUp}. Handlers of different followers run together only while the store still gets
+ * a connection. With only two, a slow handler also takes the place of the connection for notifications, and {@code confirm} can wait about
+ * a second for that. A follower aborts a connection to a standby, so that the pool opens another.
+ *
+ * <p><strong>Several stores.</strong> Followers of different stores may share a name and a database, as with one store for each tenant.
+ * Each keeps its own progress. A copy of a store has the ID of the original, so its follower needs another name if both stay in use.
+ *
+ * <p><strong>Tables.</strong> To remove a follower, stop it and delete its rows from {@code crdt_follower} and {@code crdt_follower_space}.
+ * The rows for its first store have its plain name, and those for other stores have its name, a tab and the ID of the store. If the
+ * encoding of the database lacks a character of the name of a space, that name is stored with a tab before it and with Java's Unicode
+ * escapes. The handler gets the real name.
  */
 public final class SpaceFollower implements AutoCloseable {
 
@@ -115,7 +133,11 @@ public final class SpaceFollower implements AutoCloseable {
     }
 
     /**
-     * Asks the database how far the follower is behind.
+     * Asks the database how far the follower is behind. This does not wait for a running handler.
+     *
+     * <p>A space waits from the time of its change, also if no process was running the follower. For a new follower it waits from the
+     * follower's start, and after a restore from that restore. If a space changes several times before the follower notices it, the delay
+     * counts from the last of these changes, since the store keeps only that time.
      *
      * @throws org.crdt4j.spaces.store.StoreException if a database does not answer
      */
@@ -228,7 +250,8 @@ public final class SpaceFollower implements AutoCloseable {
         /**
          * Sets how long a handler may run without a statement, or wait for one. PostgreSQL then ends the transaction, so that a process that
          * hangs or is cut off does not stop the others. The default is one minute. In the background, a statement waits for a lock for
-         * only a second, since all other spaces wait with it; its space is then tried again later.
+         * only a second, since all other spaces wait with it; its space is then tried again later. To wait longer, run {@code set local
+         * lock_timeout} in the handler. Within {@link SpaceFollower#catchUp}, a statement waits up to this timeout.
          */
         public Builder timeout(Duration value) {
             timeout = check("timeout", value);

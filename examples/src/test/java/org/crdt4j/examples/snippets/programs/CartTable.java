@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: follower-start
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -16,6 +15,7 @@ import org.crdt4j.spaces.Spaces;
 import org.sqlite.SQLiteDataSource;
 
 public class CartTable {
+    // snippet: follower-start
     static SpaceFollower follow(Spaces spaces, DataSource database) {
         String upsert = "insert into carts values (?, ?) on conflict (space) do update set items = excluded.items";
         return SpaceFollower.builder("carts", spaces, database)
@@ -28,6 +28,7 @@ public class CartTable {
                     }
                 });
     }
+    // end
 
     public static void main(String[] arguments) throws SQLException {
         Path folder = Path.of(arguments[0]); // the argument is a directory
@@ -52,4 +53,3 @@ public class CartTable {
         }
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: modelling-first
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedMap;
 
@@ -22,4 +21,3 @@ public class Customers {
         }
     }
 }
-// end

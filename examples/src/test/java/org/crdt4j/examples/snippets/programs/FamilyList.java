@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: offline-whole
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
@@ -26,6 +25,7 @@ public class FamilyList {
                         .start();
                 Spaces ann = client("ann", folder, server.port());
                 Spaces bob = client("bob", folder, server.port())) {
+            // snippet: offline-whole
             Space anns = ann.space("list/family");
             anns.<String>list("items").add("milk"); // works with or without a network
             anns.sync().synced().join(); // an app need not wait: the client sends by itself
@@ -33,6 +33,7 @@ public class FamilyList {
             Space bobs = bob.space("list/family");
             bobs.sync().synced().join();
             System.out.println(bobs.list("items").elements()); // prints [milk]
+            // end
         }
     }
 
@@ -56,4 +57,3 @@ public class FamilyList {
                 .open();
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: recipe-job
 import java.util.Optional;
 import org.crdt4j.document.OrElse;
 import org.crdt4j.spaces.Space;
@@ -36,4 +35,3 @@ public class Jobs {
         }
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: history-open
 import java.nio.file.Path;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.spaces.Space;
@@ -13,6 +12,7 @@ import org.crdt4j.spaces.store.Store;
 public class PlanWithHistory {
     public static void main(String[] arguments) {
         Store store = JdbcStore.file(Path.of(arguments[0], "plans.db")); // the argument is a directory
+        // snippet: history-open
         try (Spaces spaces = Spaces.builder("office").store(store).keepHistory().open()) {
             Space plan = spaces.space("plan/2026");
             SpaceHistory history = plan.history();
@@ -28,6 +28,6 @@ public class PlanWithHistory {
             history.restore(approved);
             System.out.println(plan.text("title")); // prints Open a shop
         }
+        // end
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: text
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedText;
 
@@ -9,6 +8,7 @@ public class SharedNotes {
     public static void main(String[] arguments) {
         try (Replica ann = Replica.builder("ann").open();
                 Replica bob = Replica.builder("bob").open()) {
+            // snippet: text
             ReplicatedText notes = ann.text("notes");
             notes.append("Hello world");
             ann.deltasSince(bob.version()).forEach(bob::receive);
@@ -18,7 +18,7 @@ public class SharedNotes {
             bob.deltasSince(ann.version()).forEach(ann::receive);
 
             System.out.println(notes); // prints Hello, Dublin
+            // end
         }
     }
 }
-// end

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: listen
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
 
 public class Tags {
     public static void main(String[] arguments) {
         try (Replica replica = Replica.builder("eu").open()) {
+            // snippet: listen
             ReplicatedSet<String> tags = replica.set("tags");
             tags.onChange(
                     now -> System.out.println("at first " + now), // prints at first []
                     event -> System.out.println(event.change()));
             tags.add("new"); // prints SetChange[added=[new], removed=[]]
             tags.remove("new"); // prints SetChange[added=[], removed=[new]]
+            // end
         }
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: choosing-first
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedRegister;
 
@@ -24,4 +23,3 @@ public class TicketsSold {
         shop.counter("sold-as-counter").increment();
     }
 }
-// end
