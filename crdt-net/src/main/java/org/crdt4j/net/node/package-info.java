@@ -9,8 +9,8 @@
  *                 .listen("127.0.0.1", 0)
  *                 .seeds(seed)
  *                 .start()) {
- *     node.awaitPeers(1, Duration.ofSeconds(10)); // a peer to send the change to before closing
- *     replica.counter("visits").increment();
+ *     replica.counter("visits").increment(); // does not wait for the network
+ *     node.confirm(1, Duration.ofSeconds(10)).join(); // waits until one other node has it
  * }
  * }</pre>
  *

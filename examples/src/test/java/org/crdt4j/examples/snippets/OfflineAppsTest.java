@@ -185,7 +185,6 @@ final class OfflineAppsTest {
         URI address = URI.create("ws://127.0.0.1:" + port + "/spaces");
         Path file = folder.resolve("ann.db");
         String token = "token-of-ann";
-        // snippet: readme-client
         try (Spaces device = Spaces.builder("ann")
                 .store(JdbcStore.file(file))
                 .server(address, () -> token)
@@ -193,7 +192,6 @@ final class OfflineAppsTest {
             Space family = device.space("list/family");
             family.document("task").update(Task.class, it -> new Task("Roof", it.done())); // online or not
         }
-        // end
 
         startClient("ann", port).space("list/family").sync().synced().join();
         Space bob = startClient("bob", port).space("list/family");

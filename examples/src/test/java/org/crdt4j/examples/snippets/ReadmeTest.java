@@ -6,13 +6,37 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
+import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of README.md. */
+/** The snippets of README.md, and the first steps with a replica. */
 final class ReadmeTest {
+
+    @Test
+    void plainSet() throws Throwable {
+        assertEquals(List.of("[milk]"), Printed.by(ReadmeTest::showPlainSet));
+    }
+
+    private static void showPlainSet() {
+        // snippet: readme-set
+        var dublin = new AddWinsSet<String>(); // an OR-set, from org.crdt4j.set
+        dublin.add("tea");
+        var madrid = dublin.fork(); // an independent copy
+
+        dublin.add("milk"); // at the same time ...
+        madrid.remove("tea"); // ... and neither knows of the other
+        madrid.merge(dublin);
+
+        System.out.println(madrid.value()); // [milk]
+        byte[] column = Codec.standard().save(madrid); // for a database, a cache or a queue
+        // end
+        assertEquals(
+                madrid.value(), Codec.standard().load(AddWinsSet.type(), column).value());
+    }
 
     @Test
     void conflict() throws Throwable {
@@ -28,7 +52,6 @@ final class ReadmeTest {
     }
 
     private static void showDocument(Replica dublin, Replica madrid) {
-        // snippet: readme-document
         record Task(String title, boolean done) {}
 
         dublin.document("task").write(new Task("Roof", false));
@@ -39,7 +62,6 @@ final class ReadmeTest {
         madrid.deltasSince(dublin.version()).forEach(dublin::receive);
 
         System.out.println(dublin.document("task").read(Task.class)); // Task[title=Chimney, done=true]
-        // end
     }
 
     @Test
