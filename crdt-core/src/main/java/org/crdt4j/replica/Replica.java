@@ -49,7 +49,6 @@ import org.crdt4j.replica.identity.ForkGuard;
 import org.crdt4j.replica.identity.RetirementCoordinator;
 import org.crdt4j.replica.identity.UnconfirmedEvents;
 import org.crdt4j.replica.inspect.Explanations;
-import org.crdt4j.replica.inspect.Invariants;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.journal.Recovery;
 import org.crdt4j.replica.large.Assemblies;
@@ -1112,10 +1111,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return state;
     }
 
-    /** Checks the invariants of the representation, for tests. */
-    void checkInvariants() {
-        synchronized (lock) {
-            Invariants.check(state);
-        }
+    /** Returns the monitor that guards the state, for tests. */
+    Object monitor() {
+        return lock;
     }
 }

@@ -52,7 +52,7 @@ class AbsentMembersTest {
         us.succession().retireAbsent(us.id());
         us.succession().retireAbsent(ReplicaId.of(77));
         assertEquals(version, us.version());
-        us.checkInvariants();
+        Invariants.check(us);
     }
 
     @Test
@@ -75,7 +75,7 @@ class AbsentMembersTest {
         Talk.among(kept, pod, eu);
         assertEquals(Set.of(kept.id(), pod.id()), Set.copyOf(eu.version().origins()));
         assertEquals(1, eu.state().received().retirements().size());
-        kept.checkInvariants();
+        Invariants.check(kept);
     }
 
     @Test

@@ -56,7 +56,7 @@ final class AutomaticCompactionTest {
 
     private static void assertCompacted(String object, Replica... replicas) {
         for (Replica replica : replicas) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             assertTrue(bytes(replica, object) < SMALL, () -> replica.name() + ": " + replica.explain(object));
             assertEquals(0, replica.stats().divergences());
         }
@@ -64,7 +64,7 @@ final class AutomaticCompactionTest {
 
     private static void assertAllRemovalsStay(String map, Replica... replicas) {
         for (Replica replica : replicas) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             assertEquals(KEYS, dots(replica, map), replica.name());
             assertEquals(0, replica.stats().divergences());
         }

@@ -107,7 +107,7 @@ class CheckpointTest {
             byte[] digest = eu.digest();
             storage = storage.copy();
             eu = open("eu", 1, storage);
-            eu.checkInvariants();
+            Invariants.check(eu);
             assertArrayEquals(digest, eu.digest(), name);
         }
     }

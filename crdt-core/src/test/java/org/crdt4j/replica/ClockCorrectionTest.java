@@ -75,8 +75,8 @@ class ClockCorrectionTest {
     private static void assertSame(Replica one, Replica other) {
         assertEquals(one.version(), other.version());
         assertEquals(0, one.stats().divergences() + other.stats().divergences());
-        one.checkInvariants();
-        other.checkInvariants();
+        Invariants.check(one);
+        Invariants.check(other);
     }
 
     @Test

@@ -120,7 +120,7 @@ class ClockJumpsTest {
                 assertEquals(schedule.written, schedule.values(replica), failing);
                 assertEquals(schedule.replicas.get(0).version(), replica.version(), failing);
                 assertEquals(0, replica.stats().divergences(), failing);
-                replica.checkInvariants();
+                Invariants.check(replica);
             }
             for (String key : schedule.written.keySet()) {
                 schedule.replicas.get(0).map("map" + key.charAt(2)).put(key, -1);

@@ -155,7 +155,7 @@ final class CompactionChangesNothingTest {
         long end() {
             everybodyTalks();
             for (Replica replica : replicas) {
-                replica.checkInvariants();
+                Invariants.check(replica);
                 assertEquals(values(replicas.get(0)), values(replica));
                 assertEquals(0, replica.stats().divergences());
             }

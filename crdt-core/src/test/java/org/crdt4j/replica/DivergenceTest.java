@@ -49,7 +49,7 @@ class DivergenceTest {
         assertEquals(witness.version(), secondLife.version(), "the test is about equal versions");
         Talk.among(secondLife, witness);
         for (Replica replica : List.of(secondLife, witness)) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             assertEquals(witness.version(), replica.version());
         }
         assertEquals(witness.names(), secondLife.names());
@@ -191,7 +191,7 @@ class DivergenceTest {
             }
             assertEquals(visible, elements(first), story);
             for (Replica replica : cluster) {
-                replica.checkInvariants();
+                Invariants.check(replica);
                 assertEquals(first.version(), replica.version(), story);
                 assertEquals(elements(first), elements(replica), story);
             }

@@ -77,7 +77,7 @@ class DocumentHandleTest {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> ann.update(it -> it.at("x").assign(new Object())));
-        eu.checkInvariants();
+        Invariants.check(eu);
         Talk.exchange(eu, us);
         assertEquals(known, us.document("ann").read(Profile.class));
     }

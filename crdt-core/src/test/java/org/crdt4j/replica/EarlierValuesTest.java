@@ -93,7 +93,7 @@ class EarlierValuesTest {
             send(one, peer);
             send(peer, one);
             assertEquals(values(one), values(peer), "seed " + seed);
-            one.checkInvariants();
+            Invariants.check(one);
         }
     }
 

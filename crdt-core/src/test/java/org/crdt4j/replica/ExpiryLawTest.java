@@ -228,7 +228,7 @@ final class ExpiryLawTest {
                 }
             }
             for (Site site : sites) {
-                site.replica.checkInvariants();
+                Invariants.check(site.replica);
                 assertEquals(site.replica.text("cart/text").toString(), site.heard.toString(), "what a listener heard");
                 assertEquals(sites.get(0).replica.version(), site.replica.version());
             }

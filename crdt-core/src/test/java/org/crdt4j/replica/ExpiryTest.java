@@ -199,7 +199,7 @@ final class ExpiryTest {
         assertEquals(Map.of("villa", Map.of("hall", Map.of("bob", "here"))), houses.snapshot());
         assertEquals(houses.snapshot(), us.mapOf("houses", type).snapshot());
         assertEquals(1, heard.size());
-        eu.checkInvariants();
+        Invariants.check(eu);
     }
 
     @Test

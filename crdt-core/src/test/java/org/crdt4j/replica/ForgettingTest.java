@@ -84,7 +84,7 @@ final class ForgettingTest {
         cluster.days(4, eu, us);
         cluster.days(10, eu, us); // the ends of marks go after the marks
         for (Replica replica : List.of(eu, us)) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             CHURNED.forEach(name -> assertTrue(bytes(replica, name) < 2 * KEYS, () -> replica.explain(name) + ""));
             assertEquals(0, replica.stats().divergences());
         }

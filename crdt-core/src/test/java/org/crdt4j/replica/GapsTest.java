@@ -56,8 +56,8 @@ class GapsTest {
     }
 
     private void assertAgree() {
-        eu.checkInvariants();
-        us.checkInvariants();
+        Invariants.check(eu);
+        Invariants.check(us);
         assertEquals(eu.version(), us.version());
         for (int article = 0; article < ARTICLES; article++) {
             assertEquals(

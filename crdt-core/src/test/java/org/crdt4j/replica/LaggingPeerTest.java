@@ -85,7 +85,7 @@ class LaggingPeerTest {
             }
         }
         for (Replica replica : replicas) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             outcomes.add(new TreeSet<>(replica.<Integer>set("tags").elements()) + " "
                     + replica.<Integer, Integer>map("stock").snapshot());
             assertEquals(replicas.get(0).version(), replica.version());

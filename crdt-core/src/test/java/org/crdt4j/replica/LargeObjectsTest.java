@@ -205,7 +205,7 @@ class LargeObjectsTest {
             for (int round = 0; round < 3; round++) {
                 someShuffled(writers.get(round % 2).deltasSince(reader.version()), random, false)
                         .forEach(reader::receive);
-                reader.checkInvariants();
+                Invariants.check(reader);
                 kind.change.make(writers.get(round % 2), 1 + random.nextInt(40));
                 Talk.exchange(writers.get(0), writers.get(1));
             }
@@ -213,7 +213,7 @@ class LargeObjectsTest {
                     .forEach(reader::receive);
             assertEquals(kind.value.apply(writers.get(0)), kind.value.apply(reader), "seed " + seed);
             assertEquals(writers.get(0).version(), reader.version(), "seed " + seed);
-            reader.checkInvariants();
+            Invariants.check(reader);
         }
     }
 
@@ -236,7 +236,7 @@ class LargeObjectsTest {
                 reader = builder(3).storage(storage).open();
                 assertEquals(kind.value.apply(writer), kind.value.apply(reader), "seed " + seed);
                 assertEquals(writer.version(), reader.version(), "seed " + seed);
-                reader.checkInvariants();
+                Invariants.check(reader);
                 reader.checkpoint();
             }
         }

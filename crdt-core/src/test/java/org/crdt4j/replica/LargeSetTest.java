@@ -89,7 +89,7 @@ class LargeSetTest {
         assertEquals(changing.version(), away.version());
         assertEquals(changing.set("large").snapshot(), away.set("large").snapshot());
         assertTrue(bytes < 10 * 1024, bytes + " bytes");
-        away.checkInvariants();
+        Invariants.check(away);
     }
 
     @Test

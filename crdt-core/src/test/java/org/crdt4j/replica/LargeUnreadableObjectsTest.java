@@ -64,7 +64,7 @@ class LargeUnreadableObjectsTest {
         Replica upgraded = reopened(reopened(old, OLD), NEW);
         assertEquals(source.set("large").snapshot(), upgraded.set("large").snapshot());
         assertArrayEquals(steady(source::digest), steady(upgraded::digest));
-        upgraded.checkInvariants();
+        Invariants.check(upgraded);
     }
 
     @Test

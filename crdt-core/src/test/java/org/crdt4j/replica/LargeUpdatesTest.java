@@ -167,7 +167,7 @@ class LargeUpdatesTest {
                 kind.update(writer, numbers);
                 kind.update(unlimited, numbers);
                 assertEquals(kind.value(unlimited), kind.value(writer), "seed " + seed);
-                writer.checkInvariants();
+                Invariants.check(writer);
                 if (random.nextInt(4) == 0) {
                     writer.checkpoint();
                 } else if (random.nextInt(3) == 0) {

@@ -48,7 +48,7 @@ final class LeaseAgesTest {
                 replica.mapOf("rooms", ExpiringMap.<String, String>type())
                         .read("hall", room -> room.value().keySet())
                         .orElseThrow());
-        replica.checkInvariants();
+        Invariants.check(replica);
     }
 
     private Replica replace(Replica old, Duration clockError, boolean byPull) {

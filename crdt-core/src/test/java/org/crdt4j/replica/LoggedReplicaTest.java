@@ -112,8 +112,8 @@ final class LoggedReplicaTest {
         assertEquals(6, reader.counter("sold").value());
         assertEquals(Set.of(), reader.<String>set("tags").elements());
         assertEquals(1, reader.version().size());
-        reader.checkInvariants();
-        after.checkInvariants();
+        Invariants.check(reader);
+        Invariants.check(after);
     }
 
     @Test

@@ -184,7 +184,7 @@ class OperationHandlesTest {
             }
             first.close();
             first = opened(storage);
-            first.checkInvariants();
+            Invariants.check(first);
             assertEquals(Set.of("z"), tags(first).value());
             assertEquals(1, tags(first).pending());
         }

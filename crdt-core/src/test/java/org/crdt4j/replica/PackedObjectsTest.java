@@ -70,7 +70,7 @@ class PackedObjectsTest {
         }
         assertEquals(NAMES / 10, replica.names().size());
         assertEquals(0, replica.stats().divergences());
-        replica.checkInvariants();
+        Invariants.check(replica);
     }
 
     @ParameterizedTest
@@ -135,7 +135,7 @@ class PackedObjectsTest {
         assertEquals("patient eu", draft(patient, 7).value());
         assertEquals(2, changes.size());
         assertEquals(0, eu.stats().divergences() + patient.stats().divergences());
-        eu.checkInvariants();
+        Invariants.check(eu);
     }
 
     @Test

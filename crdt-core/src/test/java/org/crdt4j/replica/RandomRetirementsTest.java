@@ -172,7 +172,7 @@ class RandomRetirementsTest {
         private void talk(Site site, Site other) {
             if (site != other) {
                 Talk.deliver(site.replica, other.replica, site.replica.digest());
-                other.replica.checkInvariants();
+                Invariants.check(other.replica);
             }
         }
 
@@ -277,7 +277,7 @@ class RandomRetirementsTest {
         }
 
         private void check(Replica replica) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             Map<String, Long> counts = new TreeMap<>();
             counts.put("resettable", replica.counter("resettable").value());
             counts.put("pn", replica.pnCounter("pn").value());

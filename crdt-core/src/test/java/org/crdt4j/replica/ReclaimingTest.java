@@ -96,7 +96,7 @@ final class ReclaimingTest {
         Talk.among(eu, us, gone);
         for (Replica replica : List.of(eu, us, gone)) {
             assertEquals(Map.of(gone.id(), big(4)), stock(replica).overdrafts());
-            replica.checkInvariants();
+            Invariants.check(replica);
         }
         assertEquals(big(6), stock(eu).ownRights());
         assertEquals(big(0), stock(gone).ownRights());

@@ -44,7 +44,7 @@ class RecoveryTest {
 
     private Replica open() {
         Replica opened = builder().open();
-        opened.checkInvariants();
+        Invariants.check(opened);
         return opened;
     }
 
@@ -308,7 +308,7 @@ class RecoveryTest {
         first.counter("sold").increment(3);
         first.close();
         Replica second = builder().id(EU.nextIncarnation()).open();
-        second.checkInvariants();
+        Invariants.check(second);
         assertEquals(first.version(), second.version());
         second.set("tags").add("b");
         second.counter("sold").increment(4);
@@ -338,7 +338,7 @@ class RecoveryTest {
         for (Replica replica : List.of(later, us)) {
             assertEquals(Set.of("kept", "lost", "new"), replica.set("tags").snapshot());
             assertEquals(later.version(), replica.version());
-            replica.checkInvariants();
+            Invariants.check(replica);
         }
     }
 

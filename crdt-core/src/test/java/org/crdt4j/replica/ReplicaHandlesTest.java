@@ -107,7 +107,7 @@ class ReplicaHandlesTest {
         assertEquals(
                 Set.of("b"), eu.set("tags").snapshot(), "what was done before stays, as whenever an update throws");
         eu.set("tags").add("c");
-        eu.checkInvariants();
+        Invariants.check(eu);
         Talk.among(eu, us);
         assertEquals(Set.of("b", "c"), us.set("tags").snapshot());
         assertEquals(eu.version(), us.version());
@@ -264,7 +264,7 @@ class ReplicaHandlesTest {
         assertEquals(Set.of("tags"), eu.names());
         assertEquals(1, eu.version().get(eu.id()));
         assertEquals(1, eu.stats().localEvents());
-        eu.checkInvariants();
+        Invariants.check(eu);
     }
 
     @Test
@@ -318,7 +318,7 @@ class ReplicaHandlesTest {
         assertRefused(IllegalStateException.class, "within its update(...)", () -> kept.add("b"));
         assertEquals(1, eu.version().get(eu.id()));
         assertEquals(Set.of("a"), eu.set("tags").snapshot());
-        eu.checkInvariants();
+        Invariants.check(eu);
     }
 
     @Test
@@ -338,7 +338,7 @@ class ReplicaHandlesTest {
             } catch (LimitExceededException refusal) {
                 refused++;
             }
-            small.checkInvariants();
+            Invariants.check(small);
             assertEquals(small.version().get(small.id()), pushes.size(), "what has a number is sent");
             assertEquals(pushes.size(), storage.records.size(), "and kept");
         }

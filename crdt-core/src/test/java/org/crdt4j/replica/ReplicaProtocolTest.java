@@ -38,7 +38,7 @@ class ReplicaProtocolTest {
 
     private static void assertAgree(Replica... replicas) {
         for (Replica replica : replicas) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             assertEquals(replicas[0].version(), replica.version());
             assertEquals(replicas[0].names(), replica.names());
             assertEquals(0, replica.stats().divergences());

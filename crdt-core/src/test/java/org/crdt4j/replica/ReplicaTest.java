@@ -211,7 +211,7 @@ class ReplicaTest {
         for (Replica replica : List.of(eu, us, impostor)) {
             assertEquals(Set.of("a", "d", "e"), replica.set("tags").snapshot());
             assertEquals(eu.version(), replica.version());
-            replica.checkInvariants();
+            Invariants.check(replica);
         }
     }
 

@@ -248,14 +248,14 @@ class ReplicaThreadsTest {
         tasks.add(() -> {
             do {
                 Talk.deliver(eu, asia, eu.digest());
-                asia.checkInvariants();
+                Invariants.check(asia);
             } while (writing.get() > 0);
             return null;
         });
         together(tasks);
 
         assertEquals(0, eu.stats().listenerFailures(), "a listener found a change left out, doubled or out of order");
-        eu.checkInvariants();
+        Invariants.check(eu);
         assertEquals(expectedTags(writers), eu.set("tags").snapshot());
         assertEquals(expectedTags(writers), tags.elements());
         assertEquals(expectedSold(WRITERS + 1), eu.counter("sold").value());
@@ -275,7 +275,7 @@ class ReplicaThreadsTest {
         eu.close();
         Replica again = Replica.builder("eu").storage(storage).open();
         for (Replica replica : List.of(us, asia, listener, again)) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             assertEquals(eu.version(), replica.version());
             assertEquals(eu.set("tags").snapshot(), replica.set("tags").snapshot());
             assertEquals(eu.map("prices").snapshot(), replica.map("prices").snapshot());

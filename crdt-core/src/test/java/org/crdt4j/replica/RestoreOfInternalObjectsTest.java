@@ -67,7 +67,7 @@ final class RestoreOfInternalObjectsTest {
     private void assertRepaired(long sales, Replica restored, String story) {
         assertNotEquals(EU, restored.id(), story);
         for (Replica replica : List.of(restored, us)) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             assertEquals(sales, replica.counter("sold").value(), story);
         }
         assertEquals(us.version(), restored.version(), story);

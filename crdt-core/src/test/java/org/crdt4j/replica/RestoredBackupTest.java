@@ -124,8 +124,8 @@ class RestoredBackupTest {
         Replica restored = open(restoredAs, backup);
         change(restored, random, 15 + random.nextInt(30));
         Talk.among(seed % 2 == 0 ? restored : us, seed % 2 == 0 ? us : restored);
-        restored.checkInvariants();
-        us.checkInvariants();
+        Invariants.check(restored);
+        Invariants.check(us);
         assertEquals(us.version(), restored.version(), "seed " + seed);
         assertEquals(values(us), values(restored), "seed " + seed);
         restored.close();
@@ -188,7 +188,7 @@ class RestoredBackupTest {
         Talk.among(restored, peer);
         for (Replica replica : List.of(restored, peer)) {
             assertEquals(sales, replica.counter("sold").value());
-            replica.checkInvariants();
+            Invariants.check(replica);
         }
     }
 
@@ -283,7 +283,7 @@ class RestoredBackupTest {
         restored.boundedCounter("stock").increment(2);
         restored.boundedCounter("stock").transfer(30, us.id());
         Talk.among(restored, us);
-        restored.checkInvariants();
+        Invariants.check(restored);
         assertEquals(100 - 10 - 20 - 7 + 2, restored.boundedCounter("stock").value());
         assertEquals(100 - 10 - 20 - 7 + 2, us.boundedCounter("stock").value());
         assertEquals(
@@ -327,7 +327,7 @@ class RestoredBackupTest {
         assertEquals(EU, restored.id());
         assertEquals(71, restored.counter("sold").value());
         assertEquals(10 + before, shop.us.counter("sold").value());
-        restored.checkInvariants();
+        Invariants.check(restored);
     }
 
     @Test

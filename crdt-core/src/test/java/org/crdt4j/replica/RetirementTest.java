@@ -50,7 +50,7 @@ class RetirementTest {
         for (Replica replica : replicas) {
             assertEquals(5L * increments, replica.counter("sold").value());
             assertEquals(7L * increments, replica.pnCounter("plain").value());
-            replica.checkInvariants();
+            Invariants.check(replica);
             assertEquals(replicas[0].version(), replica.version());
             assertEquals(0, replica.stats().divergences());
         }

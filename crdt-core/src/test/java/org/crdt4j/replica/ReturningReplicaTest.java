@@ -39,7 +39,7 @@ final class ReturningReplicaTest {
 
     private static void assertCounts(long expected, Replica... replicas) {
         for (Replica replica : replicas) {
-            replica.checkInvariants();
+            Invariants.check(replica);
             assertEquals(
                     List.of(expected, expected, expected),
                     List.of(

@@ -160,7 +160,7 @@ class RightsAfterLeavingTest {
             }
             for (Pod pod : running) {
                 free -= sellAll(pod.replica);
-                pod.replica.checkInvariants();
+                Invariants.check(pod.replica);
             }
             assertEquals(0, free, seed);
         }

@@ -168,7 +168,7 @@ class SetHandlesTest {
                 } catch (LimitExceededException refusal) {
                     refused++;
                 }
-                small.checkInvariants();
+                Invariants.check(small);
                 assertEquals(pushes.isEmpty(), small.names().isEmpty(), kind + ": what is there is sent");
             }
             assertTrue(refused > 20 && refused < 280, kind + " refused " + refused);
@@ -258,7 +258,7 @@ class SetHandlesTest {
         assertThrows(NullPointerException.class, () -> carts.remove(null));
         assertEquals(before, eu.version());
         assertThrows(IllegalArgumentException.class, () -> carts.update("ann", cart -> cart.add(new Object())));
-        eu.checkInvariants();
+        Invariants.check(eu);
         Talk.exchange(eu, us);
         assertEquals(
                 carts.snapshot(), us.mapOf("carts", AddWinsSet.<Object>type()).snapshot());

@@ -18,7 +18,6 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.inspect.Invariants;
 import org.crdt4j.replica.store.SyncRules;
 import org.jspecify.annotations.Nullable;
 
@@ -282,7 +281,7 @@ final class SimulatedSite {
 
     /** Whatever has happened, the value of each object is that of the events which this replica says it reflects. */
     void check() {
-        replica.checkInvariants();
+        Invariants.check(replica);
         identities.add(replica.id());
         VersionVector now = replica.version();
         DotCover seen = reflected("");

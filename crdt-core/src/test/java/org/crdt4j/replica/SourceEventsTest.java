@@ -71,7 +71,7 @@ class SourceEventsTest {
             assertEquals(1_210L, sold(each).value());
             assertEquals(20, sold(each).position(SALES));
             assertEquals(Map.of(), each.stats().refused());
-            each.checkInvariants();
+            Invariants.check(each);
         }
         assertFalse(take(eu, 0, 15));
     }
@@ -126,7 +126,7 @@ class SourceEventsTest {
         }
         Talk.among(replicas.toArray(new Replica[0]));
         for (Replica each : replicas) {
-            each.checkInvariants();
+            Invariants.check(each);
             assertEquals(4 * 5_050L, sold(each).value(), seed);
             assertEquals(0, sold(each).pending(), seed);
             assertEquals(Map.of(), each.stats().refused(), seed);

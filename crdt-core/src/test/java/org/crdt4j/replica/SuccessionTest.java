@@ -55,7 +55,7 @@ class SuccessionTest {
         assertEquals(2L * times, replica.pnCounter("plain").value());
         assertEquals(3L * times, replica.boundedCounter("stock").value());
         assertEquals(times, replica.<String>counterMap("by shop").get("oslo"));
-        replica.checkInvariants();
+        Invariants.check(replica);
     }
 
     /** Ends a replica in order, and begins another one. */

@@ -114,7 +114,7 @@ class TransactionTest {
         order(eu, "o-2");
         Talk.among(eu, us);
         assertEquals(Set.of("o-1", "o-2"), us.set("orders").snapshot());
-        eu.checkInvariants();
+        Invariants.check(eu);
     }
 
     @Test

@@ -160,7 +160,7 @@ final class TypeConflictSimulationTest {
             assertEquals(replicas[0].version(), replica.version());
             assertEquals(replicas[0].typeConflicts(), replica.typeConflicts());
             assertEquals(0, replica.stats().divergences());
-            replica.checkInvariants();
+            Invariants.check(replica);
         }
     }
 }

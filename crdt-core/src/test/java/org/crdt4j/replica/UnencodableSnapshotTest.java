@@ -83,7 +83,7 @@ class UnencodableSnapshotTest {
         isFaulty = false;
         try (Replica again = open()) {
             assertComplete(again);
-            again.checkInvariants();
+            Invariants.check(again);
             again.checkpoint();
             Talk.among(again, peer);
             assertComplete(peer);

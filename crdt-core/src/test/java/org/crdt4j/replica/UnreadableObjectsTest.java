@@ -51,7 +51,7 @@ class UnreadableObjectsTest {
                 List.of("order"), old.unreadable().stream().map(Refusal::object).toList());
         assertEquals("sent", order(old).stage());
         assertEquals(List.of(), old.unreadable());
-        old.checkInvariants();
+        Invariants.check(old);
     }
 
     @Test

@@ -102,7 +102,7 @@ class UploadTest {
                 pushes.clear();
                 assertEquals(RandomEdits.values(writer), RandomEdits.values(reader), "seed " + seed);
                 assertEquals(writer.version(), reader.version());
-                reader.checkInvariants();
+                Invariants.check(reader);
             }
         }
     }
@@ -207,9 +207,9 @@ class UploadTest {
             for (Replica each : List.of(devices[0], devices[1], other)) {
                 assertEquals(RandomEdits.values(hub), RandomEdits.values(each), "seed " + seed);
                 assertEquals(hub.version(), each.version(), "seed " + seed);
-                each.checkInvariants();
+                Invariants.check(each);
             }
-            hub.checkInvariants();
+            Invariants.check(hub);
         }
     }
 
@@ -231,7 +231,7 @@ class UploadTest {
 
             assertEquals(RandomEdits.values(device), RandomEdits.values(restored), "seed " + seed);
             assertEquals(device.version(), restored.version());
-            restored.checkInvariants();
+            Invariants.check(restored);
         }
     }
 
@@ -339,7 +339,7 @@ class UploadTest {
                     newer.set("labels").elements());
             assertEquals("typed", newer.text("note").toString());
             assertEquals(older.version(), newer.version());
-            older.checkInvariants();
+            Invariants.check(older);
         }
     }
 

@@ -8,7 +8,6 @@
  *   <li>{@code Explanations} describes one object: its value, its size, whose events it reflects, and what it waits for. The result is
  *       an {@code Explanation}, for {@code Replica.explain} and for the alarm about a divergence.
  *   <li>{@code HeapSize} measures the memory of the state, for the budget of spaces.
- *   <li>{@code Invariants} checks what one replica can check of its own state. The simulations call it.
  * </ul>
  *
  * <p>Invariants:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.inspect;
+package org.crdt4j.replica;
 
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.VersionVector;
@@ -8,12 +8,18 @@ import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 
 /** The invariants of a replica's representation that one replica can check. */
-public final class Invariants {
+final class Invariants {
 
     private Invariants() {}
 
+    static void check(Replica replica) {
+        synchronized (replica.monitor()) {
+            check(replica.state());
+        }
+    }
+
     /** Returns the events that are reflected on an object, including those that a peer had seen when it dropped the object. */
-    public static DotCover reflected(ReplicaState state, String name) {
+    static DotCover reflected(ReplicaState state, String name) {
         return state.objects()
                 .find(name)
                 .<DotCover>map(entry -> entry.floor().or(reflectedByClock(state, name)))
@@ -21,14 +27,14 @@ public final class Invariants {
     }
 
     /** Like {@link #reflected}, without the events from dropping. */
-    public static DotCover reflectedByClock(ReplicaState state, String name) {
+    static DotCover reflectedByClock(ReplicaState state, String name) {
         return state.objects()
                 .find(name)
                 .<DotCover>map(entry -> state.received().or(entry.clock().vector()))
                 .orElse(state.received());
     }
 
-    public static void check(ReplicaState state) {
+    private static void check(ReplicaState state) {
         for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
             entry.hold(crdt -> {
                 crdt.checkInvariants();
