@@ -14,6 +14,7 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.SmallCover;
+import org.crdt4j.internal.Fold;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -38,6 +39,9 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>>, Serializ
     private final @Nullable S store;
     private @Nullable CausalContext context;
 
+    /* The result of a join has this instead of a store and a context. */
+    private final @Nullable Fold<Causal<S>> fold;
+
     /**
      * Creates a pair of store and context.
      *
@@ -47,6 +51,7 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>>, Serializ
     public Causal(S store, CausalContext context) {
         this.store = Objects.requireNonNull(store, "store");
         this.context = Objects.requireNonNull(context, "context");
+        this.fold = null;
     }
 
     /**
@@ -57,17 +62,27 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>>, Serializ
      */
     public Causal(S store) {
         this.store = Objects.requireNonNull(store, "store");
+        this.fold = null;
     }
 
     /** Creates a small delta without a store. The store is only created on demand, and the context follows from it. */
     protected Causal() {
         store = null;
+        fold = null;
+    }
+
+    private Causal(Fold<Causal<S>> fold) {
+        this.store = null;
+        this.fold = fold;
     }
 
     /** Returns the dot store. */
     public final S store() {
         S known = store;
-        return known == null ? makeStore() : known;
+        if (known != null) {
+            return known;
+        }
+        return fold == null ? makeStore() : fold.value().store();
     }
 
     /**
@@ -81,12 +96,17 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>>, Serializ
 
     /** Returns the causal context. */
     public final CausalContext context() {
-        CausalContext known = context;
+        CausalContext known = knownContext();
         if (known == null) {
             known = CausalContext.ofDelta(store());
             context = known;
         }
         return known;
+    }
+
+    /* returns null if the context follows from the store and was not created yet */
+    private @Nullable CausalContext knownContext() {
+        return fold == null ? context : fold.value().context();
     }
 
     /**
@@ -95,7 +115,7 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>>, Serializ
      * @return whether the context can be left out when the delta is written
      */
     public final boolean isAboutItsStore() {
-        CausalContext known = context;
+        CausalContext known = knownContext();
         return known == null || known.equals(CausalContext.ofDelta(store()));
     }
 
@@ -128,35 +148,47 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>>, Serializ
 
     /** Returns the context for lookups only, without creating it. */
     DotCover seen() {
-        CausalContext known = context;
+        CausalContext known = knownContext();
         return known == null ? DotCover.ofDelta(store()) : known;
     }
 
     /** Returns the dot of a delta that adds one and removes none, if its context has not been created; otherwise null. */
     @Nullable
     Dot onlyDot() {
-        SmallCover small = context == null ? store().smallCover() : null;
+        SmallCover small = knownContext() == null ? store().smallCover() : null;
         return small == null ? null : small.onlyDot();
     }
 
     /** Adds the context to another one and returns whether that grew. */
     boolean addSeenTo(MutableCausalContext other) {
-        CausalContext known = context;
+        CausalContext known = knownContext();
         return known == null ? other.addDelta(store()) : other.addAll(known);
     }
 
+    /**
+     * Returns the least upper bound of both. Folding n small deltas takes O(n log n) in all, since a part of the work is put off until the
+     * result is read. To read after each delta, join them into a live object.
+     */
     @Override
     public final Causal<S> join(Causal<S> other) {
         if (isBottom() || other.isBottom()) {
             return isBottom() ? other : this;
         }
+        return new Causal<S>(asFold().join(other.asFold()));
+    }
+
+    private Fold<Causal<S>> asFold() {
+        return fold == null ? new Fold<>(this, Causal::joinNow) : fold;
+    }
+
+    private Causal<S> joinNow(Causal<S> other) {
         S joined = store().join(other.store(), new JoinScope(context(), other.context(), null));
         return new Causal<>(joined, context().join(other.context()));
     }
 
     @Override
     public final boolean isBottom() {
-        return store().isEmpty() && context().isEmpty();
+        return fold == null && store().isEmpty() && context().isEmpty();
     }
 
     /** Splits the live dots in two, each half with the removed dots around them. */

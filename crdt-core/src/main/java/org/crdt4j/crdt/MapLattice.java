@@ -19,6 +19,9 @@ record MapLattice<K, V>(Lattice<V> values) implements Lattice<Map<K, V>> {
 
     @Override
     public Map<K, V> join(Map<K, V> one, Map<K, V> other) {
+        if (LayeredMap.isBetterBase(one.size(), other)) {
+            return join(other, one);
+        }
         LayeredMap<K, V> joined = null;
         for (Map.Entry<K, V> entry : other.entrySet()) {
             V mine = one.get(entry.getKey());

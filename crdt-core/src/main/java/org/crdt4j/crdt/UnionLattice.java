@@ -21,6 +21,9 @@ record UnionLattice<E>() implements Lattice<Set<E>> {
 
     @Override
     public Set<E> join(Set<E> one, Set<E> other) {
+        if (other instanceof Union<E> large && LayeredMap.isBetterBase(one.size(), large.elements)) {
+            return join(other, one);
+        }
         if (one.containsAll(other)) {
             return one;
         }

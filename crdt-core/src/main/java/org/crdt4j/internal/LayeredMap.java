@@ -46,6 +46,11 @@ public final class LayeredMap<K, V> {
         return copy;
     }
 
+    /** Returns whether a join is much cheaper if it begins with the second map, since that is large and {@link #copyOf} shares it. */
+    public static boolean isBetterBase(int sizeOfFirst, Map<?, ?> second) {
+        return second instanceof Layer<?, ?> && second.size() / RATIO > sizeOfFirst;
+    }
+
     public int size() {
         return top.size;
     }

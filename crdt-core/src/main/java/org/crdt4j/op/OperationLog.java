@@ -23,6 +23,8 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.internal.Fold;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set of operations, together with the effect of earlier ones: the delta and the state of an {@link OperationObject}. Immutable.
@@ -48,7 +50,16 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
     private final Base<S> base;
     private final List<Logged<O>> operations;
 
+    /* The result of a join takes its base and its operations from here. */
+    private final @Nullable Fold<OperationLog<O, S>> fold;
+
     private OperationLog(long generation, Base<S> base, List<Logged<O>> operations) {
+        this(generation, base, operations, null);
+    }
+
+    private OperationLog(
+            long generation, Base<S> base, List<Logged<O>> operations, @Nullable Fold<OperationLog<O, S>> fold) {
+        this.fold = fold;
         this.generation = generation;
         this.base = base;
         this.operations = operations;
@@ -131,7 +142,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
 
     /** Returns the same operations in another generation. */
     OperationLog<O, S> in(long other) {
-        return other == generation ? this : new OperationLog<>(other, base, operations);
+        return other == generation ? this : new OperationLog<>(other, base(), operations());
     }
 
     /**
@@ -149,7 +160,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
      * @return the base; if it contains no operations, its state is the bottom of the type
      */
     public Base<S> base() {
-        return base;
+        return fold == null ? base : fold.value().base;
     }
 
     /**
@@ -158,7 +169,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
      * @return the operations, in a causal order
      */
     public List<Logged<O>> operations() {
-        return operations;
+        return fold == null ? operations : fold.value().operations;
     }
 
     @Override
@@ -169,9 +180,17 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
         if (!hasOperations() || !other.hasOperations()) {
             return hasOperations() ? this : other;
         }
-        List<Logged<O>> both = new ArrayList<>(operations);
-        both.addAll(other.operations);
-        return of(base.join(other.base), both).in(generation);
+        return new OperationLog<>(generation, base, List.of(), asFold().join(other.asFold()));
+    }
+
+    private Fold<OperationLog<O, S>> asFold() {
+        return fold == null ? new Fold<>(this, OperationLog::joinNow) : fold;
+    }
+
+    private OperationLog<O, S> joinNow(OperationLog<O, S> other) {
+        List<Logged<O>> both = new ArrayList<>(operations());
+        both.addAll(other.operations());
+        return of(base().join(other.base()), both).in(generation);
     }
 
     @Override
@@ -187,43 +206,48 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
     @InternalApi
     public OperationLog<O, S> predecessors(S effect) {
         Map<ReplicaId, Long> needed = new HashMap<>();
-        operations.forEach(logged ->
-                logged.operation.dependencies().forEach((origin, last) -> needed.merge(origin, last, Math::max)));
+        operations()
+                .forEach(logged -> logged.operation
+                        .dependencies()
+                        .forEach((origin, last) -> needed.merge(origin, last, Math::max)));
         Map<ReplicaId, Long> beforeFirst = new HashMap<>();
-        operations.forEach(logged -> beforeFirst.merge(
-                logged.operation.dot().replica(), logged.operation.dot().counter() - 1, Math::min));
+        operations()
+                .forEach(logged -> beforeFirst.merge(
+                        logged.operation.dot().replica(), logged.operation.dot().counter() - 1, Math::min));
         needed.putAll(beforeFirst);
         needed.values().removeIf(last -> last == 0);
-        Base<S> skipped = new Base<>(base.events, VersionVector.copyOf(needed), base.latest, effect);
+        Base<S> skipped = new Base<>(base().events, VersionVector.copyOf(needed), base().latest, effect);
         return new OperationLog<>(
-                generation, base.delivered.covers(skipped.delivered) ? base : base.join(skipped), List.of());
+                generation, base().delivered.covers(skipped.delivered) ? base() : base().join(skipped), List.of());
     }
 
     /** Returns a log of the same generation and base with other operations. */
     @InternalApi
     public OperationLog<O, S> with(List<Logged<O>> others) {
-        return of(base, others).in(generation);
+        return of(base(), others).in(generation);
     }
 
     boolean hasOperations() {
-        return !base.delivered.isEmpty() || !operations.isEmpty();
+        return fold != null || !base().delivered.isEmpty() || !operations().isEmpty();
     }
 
     @Override
     public List<OperationLog<O, S>> halves() {
-        int size = operations.size();
-        boolean hasBase = !base.delivered.isEmpty();
+        int size = operations().size();
+        boolean hasBase = !base().delivered.isEmpty();
         if (size > 1 || (size > 0 && hasBase)) {
             int first = hasBase ? 0 : size / 2;
-            Base<S> none = Base.none(base.state);
+            Base<S> none = Base.none(base().state);
             return List.of(
-                    new OperationLog<>(generation, base, operations.subList(0, first)),
-                    new OperationLog<>(generation, none, operations.subList(first, size)));
+                    new OperationLog<>(generation, base(), operations().subList(0, first)),
+                    new OperationLog<>(generation, none, operations().subList(first, size)));
         }
-        return (hasBase ? base.state.halves() : List.<S>of())
+        return (hasBase ? base().state.halves() : List.<S>of())
                 .stream()
                         .map(half -> new OperationLog<O, S>(
-                                generation, new Base<>(base.events, base.delivered, base.latest, half), operations))
+                                generation,
+                                new Base<>(base().events, base().delivered, base().latest, half),
+                                operations()))
                         .toList();
     }
 
@@ -233,8 +257,8 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
      * @return their dots
      */
     public CausalContext contents() {
-        MutableCausalContext contents = new MutableCausalContext(CausalContext.of(base.delivered));
-        operations.forEach(logged -> {
+        MutableCausalContext contents = new MutableCausalContext(CausalContext.of(base().delivered));
+        operations().forEach(logged -> {
             Dot dot = logged.operation.dot();
             contents.add(dot.replica(), dot.counter());
         });
@@ -256,8 +280,8 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
 
     @Override
     public String toString() {
-        return "OperationLog[" + (generation == 0 ? "" : "generation " + generation + ", ") + base + ", " + operations
-                + "]";
+        return "OperationLog[" + (generation == 0 ? "" : "generation " + generation + ", ") + base() + ", "
+                + operations() + "]";
     }
 
     static <O, S extends Delta<S>> WireFormat<OperationLog<O, S>> format(OpType<?, O, S> type) {
@@ -290,14 +314,14 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
                 vector.write(VersionVector.empty().with(GENERATION, log.generation), out);
                 out.writeSigned(LAST_TIME);
             }
-            vector.write(log.base.events, out);
-            vector.write(log.base.delivered, out);
-            if (!log.base.delivered.isEmpty()) {
-                out.writeTimestamp(log.base.latest);
-                type.stateFormat().write(log.base.state, out);
+            vector.write(log.base().events, out);
+            vector.write(log.base().delivered, out);
+            if (!log.base().delivered.isEmpty()) {
+                out.writeTimestamp(log.base().latest);
+                type.stateFormat().write(log.base().state, out);
             }
-            out.writeSize(log.operations.size());
-            for (Logged<O> logged : log.operations) {
+            out.writeSize(log.operations().size());
+            for (Logged<O> logged : log.operations()) {
                 out.writeDot(logged.event.replica(), logged.event.counter());
                 tagged.write(logged.operation, out);
             }
@@ -327,7 +351,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
                             type.stateFormat().read(in));
             List<Logged<O>> operations = operations(in, base);
             OperationLog<O, S> log = of(base, operations);
-            if (!log.operations.equals(operations)) {
+            if (!log.operations().equals(operations)) {
                 throw WireInput.corrupt("operations in an order that was never written");
             }
             return log;

@@ -15,8 +15,8 @@ import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.Halving;
+import org.crdt4j.internal.LayeredMap;
 import org.crdt4j.internal.LiveSet;
-import org.crdt4j.internal.Sets;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -32,7 +32,7 @@ public final class Elements<E> implements Delta<Elements<E>>, Reissuable.SelfCon
 
     private final Set<E> all;
 
-    /* for a snapshot: the table that it shares with a live set */
+    /* the table that a snapshot shares with a live set, or the result of a join with its sources */
     private final @Nullable Map<E, Boolean> table;
 
     private Elements(Set<E> all) {
@@ -105,7 +105,41 @@ public final class Elements<E> implements Delta<Elements<E>>, Reissuable.SelfCon
     /** Returns the union; this object if the other set adds nothing. */
     @Override
     public Elements<E> join(Elements<E> other) {
-        return all.containsAll(other.all) ? this : new Elements<>(Sets.union(all, other.all));
+        if (other.table != null && LayeredMap.isBetterBase(size(), other.table)) {
+            return other.join(this);
+        }
+        if (all.containsAll(other.all)) {
+            return this;
+        }
+        LayeredMap<E, Boolean> joined = editable();
+        for (E element : other.all) {
+            if (!contains(element)) {
+                joined.put(element, true);
+            }
+        }
+        return keysOf(joined.readOnly());
+    }
+
+    /** Returns the elements that another set does not have. Takes time for the smaller of the two. */
+    Elements<E> minus(Elements<E> other) {
+        if (size() <= other.size()) {
+            return without(other::contains);
+        }
+        if (other.all.stream().noneMatch(this::contains)) {
+            return this;
+        }
+        LayeredMap<E, Boolean> rest = editable();
+        other.all.forEach(rest::remove);
+        return keysOf(rest.readOnly());
+    }
+
+    private LayeredMap<E, Boolean> editable() {
+        if (table != null) {
+            return new LayeredMap<>(table);
+        }
+        LayeredMap<E, Boolean> copy = new LayeredMap<>();
+        all.forEach(element -> copy.put(element, true));
+        return copy;
     }
 
     Elements<E> without(Predicate<? super E> unwanted) {

@@ -284,7 +284,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         @Override
         public Phases<E> join(Phases<E> other) {
             Elements<E> out = removed.join(other.removed);
-            Elements<E> in = present.join(other.present).without(out::contains);
+            Elements<E> in = present.minus(other.removed).join(other.present.minus(removed));
             return out == removed && in == present ? this : new Phases<>(in, out);
         }
 
