@@ -827,6 +827,15 @@
       </modules>
     </profile>
     <profile>
+      <!-- The plain types in Spark and Flink, which no other build downloads. -->
+      <id>jobs</id>
+      <modules>
+        <module>checks/jobs</module>
+        <module>checks/spark</module>
+        <module>checks/flink</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Twenty times as many histories, schedules, mutants and kills as in "full", sets of ten million elements, and jcstress. -->
       <id>thorough</id>
       <modules>

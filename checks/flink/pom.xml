@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>org.crdt4j</groupId>
+    <artifactId>crdt4j-jobs</artifactId>
+    <version>0.6.0-SNAPSHOT</version>
+    <relativePath>../jobs/pom.xml</relativePath>
+  </parent>
+
+  <artifactId>crdt4j-flink</artifactId>
+  <name>crdt4j in Flink</name>
+  <description>Counters and sets in the savepoint of a local Flink job. Not published.</description>
+
+  <properties>
+    <flink.version>2.0.0</flink.version>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-clients</artifactId>
+      <version>${flink.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-connector-files</artifactId>
+      <version>${flink.version}</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
