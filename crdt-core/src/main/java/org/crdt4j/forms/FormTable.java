@@ -61,6 +61,7 @@ import org.crdt4j.op.OpMinRegister;
 import org.crdt4j.op.OpMultiValueRegister;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.OpRemoveWinsSet;
+import org.crdt4j.op.OpReplica;
 import org.crdt4j.op.OpSequence;
 import org.crdt4j.op.OpText;
 import org.crdt4j.op.OpTwoPhaseSet;
@@ -75,6 +76,7 @@ import org.crdt4j.register.MinRegister;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.register.StageRegister;
 import org.crdt4j.register.Stages;
+import org.crdt4j.replica.BuiltinTypes;
 import org.crdt4j.sequence.Item;
 import org.crdt4j.sequence.MovableList;
 import org.crdt4j.sequence.RichStore;
@@ -254,7 +256,8 @@ final class FormTable {
                             SequenceOperation.formatOfTexts(),
                             SequenceOperation.formatOfLists())),
             new Row(SequenceOperation.Remove.class, SequenceOperation.formatOfTexts()),
-            new Row(SequenceOperation.Clear.class, SequenceOperation.formatOfTexts()));
+            new Row(SequenceOperation.Clear.class, SequenceOperation.formatOfTexts()),
+            new Row(OpReplica.class, OpReplica.serialFormat(BuiltinTypes.operationBased())));
 
     private static final PerClass<Integer> NUMBERS = new PerClass<>() {
         @Override

@@ -4,6 +4,7 @@ package org.crdt4j.op;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Delta;
@@ -40,10 +41,23 @@ final class OpEncoding<O, S extends Delta<S>> {
     }
 
     byte[] encodeSnapshot(OpCrdt<O, ?, ?> object, Saved<O> delivery, List<Tagged<O>> unsent) {
-        HybridTimestamp forgotten =
-                object instanceof KernelCrdt<?, ?, ?, ?> kernel ? kernel.timeOfForgotten() : HybridTimestamp.ZERO;
-        return codec.encode(
-                snapshots, new Snapshot<>(OpEncoding.<O, S>typed(object).state(), forgotten, delivery, unsent));
+        S state = OpEncoding.<O, S>typed(object).state();
+        return codec.encode(snapshots, new Snapshot<>(state, forgottenBy(object), delivery, unsent));
+    }
+
+    /** Returns the name of the type, unless the codec is one of the application. */
+    Optional<String> standardType() {
+        return codec == Codec.standard() ? Optional.of(type.name()) : Optional.empty();
+    }
+
+    static HybridTimestamp forgottenBy(OpCrdt<?, ?, ?> object) {
+        return object instanceof KernelCrdt<?, ?, ?, ?> kernel ? kernel.timeOfForgotten() : HybridTimestamp.ZERO;
+    }
+
+    static void noteForgotten(OpCrdt<?, ?, ?> object, HybridTimestamp time) {
+        if (object instanceof KernelCrdt<?, ?, ?, ?> kernel) {
+            kernel.noteForgotten(time);
+        }
     }
 
     Snapshot<O, S> decodeSnapshot(byte[] snapshot) {
@@ -70,9 +84,7 @@ final class OpEncoding<O, S extends Delta<S>> {
         }
 
         void joinInto(OpCrdt<O, ?, ?> object) {
-            if (object instanceof KernelCrdt<?, ?, ?, ?> kernel) {
-                kernel.noteForgotten(forgotten);
-            }
+            noteForgotten(object, forgotten);
             OpEncoding.<O, S>typed(object).join(state);
         }
     }

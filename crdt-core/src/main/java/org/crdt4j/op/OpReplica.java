@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import java.io.Serializable;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridClock;
@@ -16,6 +20,12 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.Tagged;
+import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.SerialForm;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A replica that is created from a type has a codec. One that is created from an object has none: the application encodes its operations
  * and its state, and the methods that take or return bytes throw an {@link IllegalStateException}.
  *
+ * <p>Kryo and Java serialization write a replica too. It comes back with a new identity, the system clock and the default limits. It keeps
+ * its codec only if that is the standard one and its type is built in; otherwise store its {@link #snapshot}.
+ *
  * <p>An observer of the object may call {@link #update} and {@link #receive}. Not thread-safe.
  *
  * <p>An operation without an effect, such as removing an absent element, still has to be sent, since its author's later operations depend
@@ -42,7 +55,10 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the object
  * @param <O> its operations
  */
-public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
+@DefaultSerializer(CrdtSerializer.class)
+@com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
+@SuppressWarnings("serial") // its serial form takes its place
+public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> implements Serializable {
 
     private final T object;
     private final CausalDelivery<O> delivery;
@@ -97,9 +113,13 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
      * @param delivery the delivery; only this replica may use it from now on
      */
     public OpReplica(T object, CausalDelivery<O> delivery) {
+        this(object, delivery, null);
+    }
+
+    private OpReplica(T object, CausalDelivery<O> delivery, @Nullable OpEncoding<O, ?> encoding) {
         this.object = Objects.requireNonNull(object, "object");
         this.delivery = Objects.requireNonNull(delivery, "delivery");
-        this.encoding = null;
+        this.encoding = encoding;
     }
 
     private static <O> CausalDelivery<O> newDelivery() {
@@ -137,10 +157,14 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
         OpReplica<T, O> replica = new OpReplica<>(type, codec, delivery);
         OpEncoding.Snapshot<O, ?> saved = replica.encoding().decodeSnapshot(snapshot);
         saved.joinInto(replica.object);
-        delivery.replay(saved.delivery());
-        replica.unsent.addAll(saved.unsent());
-        replica.deliver(null);
-        return replica;
+        return replica.resume(saved.delivery(), saved.unsent());
+    }
+
+    private OpReplica<T, O> resume(Saved<O> saved, List<Tagged<O>> notSent) {
+        delivery.replay(saved);
+        unsent.addAll(notSent);
+        deliver(null);
+        return this;
     }
 
     /**
@@ -392,5 +416,43 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
     @Override
     public String toString() {
         return "OpReplica[" + object + " at " + delivered() + ", pending " + pending() + "]";
+    }
+
+    private Object writeReplace() {
+        return SerialForm.of(this);
+    }
+
+    /** Returns the format of the serial form, given the built-in types. */
+    @InternalApi
+    public static WireFormat<?> serialFormat(List<OpType<?, ?, ?>> builtIn) {
+        return new SerialFormat<>(builtIn);
+    }
+
+    private record SerialFormat<O>(List<OpType<?, ?, ?>> builtIn) implements WireFormat<OpReplica<?, O>> {
+
+        @Override
+        public void write(OpReplica<?, O> replica, WireOutput out) {
+            out.writeValue(replica.encoding == null ? Optional.empty() : replica.encoding.standardType());
+            out.writeValue(replica.object);
+            out.writeTimestamp(OpEncoding.forgottenBy(replica.object));
+            out.writeValue(replica.save());
+            out.writeValue(List.copyOf(replica.unsent));
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // all parts come from one replica
+        public OpReplica<?, O> read(WireInput in) {
+            Object name = in.readValue();
+            OpEncoding<O, ?> encoding = null;
+            for (OpType<?, ?, ?> type : builtIn) {
+                if (name.equals(Optional.of(type.name()))) {
+                    encoding = new OpEncoding<>((OpType<?, O, ?>) type, Codec.standard());
+                }
+            }
+            OpCrdt<O, ?, ?> object = (OpCrdt<O, ?, ?>) in.readValue();
+            OpEncoding.noteForgotten(object, in.readTimestamp());
+            return new OpReplica<OpCrdt<O, ?, ?>, O>(object, newDelivery(), encoding)
+                    .resume((Saved<O>) in.readValue(), (List<Tagged<O>>) in.readValue());
+        }
     }
 }

@@ -23,6 +23,7 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.forms.PlainTypes.ByOperations;
 import org.crdt4j.forms.PlainTypes.ByStates;
 import org.crdt4j.op.EventWindow;
+import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.op.PureOperationLog;
 
@@ -41,7 +42,20 @@ record Sample(String name, Object instance, Consumer<Object> check) {
                         PlainTypes.clock().next(),
                         new EventWindow.State(1_000, Map.of(new Product(1), 5L)))
                 .forEach(value -> samples.add(equal("value", value)));
+        samples.add(waitingReplica());
         return samples;
+    }
+
+    private static Sample waitingReplica() {
+        var author = new OpReplica<>(new OpPnCounter(), ReplicaId.of(1), PlainTypes.clock());
+        var waiting = new OpReplica<>(OpPnCounter.type());
+        byte[] first = waiting.encode(author.update(OpPnCounter::increment));
+        waiting.receive(author.update(OpPnCounter::increment));
+        return new Sample("replica with a codec", waiting, read -> {
+            OpReplica<?, ?> copy = (OpReplica<?, ?>) read;
+            copy.receiveEncoded(first);
+            assertEquals(2L, copy.object().value());
+        });
     }
 
     private static Sample equal(String name, Object instance) {
@@ -105,6 +119,12 @@ record Sample(String name, Object instance, Consumer<Object> check) {
         }
         samples.add(equal(name, object.state()));
         samples.add(equal(name, replica.save()));
+        samples.add(new Sample("replica of " + name, replica, read -> {
+            OpReplica<T, O> copy = (OpReplica<T, O>) read;
+            assertEquals(object.state(), copy.object().state());
+            Tagged<O> made = copy.update(it -> subject.changes().get(0).apply(it, 99));
+            assertEquals(replica.delivered(), made.dependencies(), "the copy has an identity of its own");
+        }));
         samples.add(new Sample(name, object, read -> {
             T copy = (T) read;
             copy.checkInvariants();
