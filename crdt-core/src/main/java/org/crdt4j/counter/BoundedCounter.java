@@ -95,6 +95,11 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         return type();
     }
 
+    @Override
+    public BoundedCounter merge(BoundedCounter other) {
+        return Mergeable.super.merge(other);
+    }
+
     @InternalApi
     @Override
     public int identityCount() {

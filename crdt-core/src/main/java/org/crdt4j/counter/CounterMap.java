@@ -104,6 +104,11 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
         return CounterMap.<K>type();
     }
 
+    @Override
+    public CounterMap<K> merge(CounterMap<K> other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns the count of a key, as a {@code long}.
      *

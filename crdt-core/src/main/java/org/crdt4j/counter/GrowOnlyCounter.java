@@ -78,6 +78,11 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
         return type();
     }
 
+    @Override
+    public GrowOnlyCounter merge(GrowOnlyCounter other) {
+        return Mergeable.super.merge(other);
+    }
+
     @InternalApi
     @Override
     public int identityCount() {

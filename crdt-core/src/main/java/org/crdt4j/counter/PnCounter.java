@@ -96,6 +96,11 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
         return type();
     }
 
+    @Override
+    public PnCounter merge(PnCounter other) {
+        return Mergeable.super.merge(other);
+    }
+
     @InternalApi
     @Override
     public int identityCount() {

@@ -86,6 +86,11 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
         return type();
     }
 
+    @Override
+    public ResettableCounter merge(ResettableCounter other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns everything that was counted and not reset, as a {@code long}.
      *

@@ -58,6 +58,11 @@ public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, Value
     }
 
     @Override
+    public LatticeVariable<V> merge(LatticeVariable<V> other) {
+        return Mergeable.super.merge(other);
+    }
+
+    @Override
     public V value() {
         return state().value();
     }

@@ -35,6 +35,9 @@ public interface Mergeable<T extends Crdt<?, ?>> {
     /**
      * Adds all changes of another copy to this one. Merges may be repeated, and their order does not matter.
      *
+     * <p>Each built-in class declares this method again. Java serialization confuses two references to one inherited method, so a Spark job
+     * could otherwise not use both {@code PnCounter::merge} and {@code AddWinsSet::merge}.
+     *
      * @param other the other copy, which keeps its value
      * @return this object, so that the method fits {@code Map.merge} and {@code Stream.collect}
      * @throws IncompatibleTypeException if the other object has another type, such as a sketch of another size; nothing changes then

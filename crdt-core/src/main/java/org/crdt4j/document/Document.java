@@ -117,6 +117,11 @@ public final class Document
         return type();
     }
 
+    @Override
+    public Document merge(Document other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns a place in this document, to read and change the fields there. The place may be empty.
      *

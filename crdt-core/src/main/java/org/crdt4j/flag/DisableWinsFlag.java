@@ -75,6 +75,11 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
         return type();
     }
 
+    @Override
+    public DisableWinsFlag merge(DisableWinsFlag other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns whether the flag is on.
      *

@@ -77,6 +77,11 @@ public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean
         return type();
     }
 
+    @Override
+    public EnableWinsFlag merge(EnableWinsFlag other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns whether the flag is on.
      *

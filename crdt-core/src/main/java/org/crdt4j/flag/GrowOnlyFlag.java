@@ -62,6 +62,11 @@ public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueCha
         return type();
     }
 
+    @Override
+    public GrowOnlyFlag merge(GrowOnlyFlag other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns whether the flag is on.
      *

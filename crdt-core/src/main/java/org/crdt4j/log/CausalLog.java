@@ -107,6 +107,11 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>>
         return CausalLog.<E>type();
     }
 
+    @Override
+    public CausalLog<E> merge(CausalLog<E> other) {
+        return Mergeable.super.merge(other);
+    }
+
     private Timeline<E> timeline() {
         return timelineOf(store());
     }

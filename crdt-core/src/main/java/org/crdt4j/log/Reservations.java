@@ -99,6 +99,11 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
         return type();
     }
 
+    @Override
+    public Reservations merge(Reservations other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * The content of the ledger.
      *

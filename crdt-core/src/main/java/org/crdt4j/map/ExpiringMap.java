@@ -171,6 +171,11 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         return ExpiringMap.<K, V>type();
     }
 
+    @Override
+    public ExpiringMap<K, V> merge(ExpiringMap<K, V> other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns the value of a key.
      *

@@ -106,6 +106,11 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
         return LastWriterWinsMap.<K, V>type();
     }
 
+    @Override
+    public LastWriterWinsMap<K, V> merge(LastWriterWinsMap<K, V> other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns the value of a key.
      *

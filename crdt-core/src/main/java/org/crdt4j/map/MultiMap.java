@@ -98,6 +98,11 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
         return MultiMap.<K, V>type();
     }
 
+    @Override
+    public MultiMap<K, V> merge(MultiMap<K, V> other) {
+        return Mergeable.super.merge(other);
+    }
+
     /** Returns whether a value is under a key. */
     public boolean contains(Object key, Object value) {
         return valuesOf(key).get(value) != null;

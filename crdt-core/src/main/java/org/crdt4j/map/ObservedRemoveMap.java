@@ -118,6 +118,11 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
         return ObservedRemoveMap.<K, T, S, C>of(childType);
     }
 
+    @Override
+    public ObservedRemoveMap<K, T, S, C> merge(ObservedRemoveMap<K, T, S, C> other) {
+        return Mergeable.super.merge(other);
+    }
+
     /** Returns whether a key is present. */
     public boolean containsKey(Object key) {
         return hasKey(asKey(key));

@@ -95,6 +95,11 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
         return LastWriterWinsRegister.<V>type();
     }
 
+    @Override
+    public LastWriterWinsRegister<V> merge(LastWriterWinsRegister<V> other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns the value of the newest write.
      *

@@ -71,6 +71,11 @@ public final class MaxRegister<V extends Comparable<? super V>> extends ExtremeR
         return MaxRegister.<V>type();
     }
 
+    @Override
+    public MaxRegister<V> merge(MaxRegister<V> other) {
+        return Mergeable.super.merge(other);
+    }
+
     private Object writeReplace() {
         return SerialForm.of(this);
     }

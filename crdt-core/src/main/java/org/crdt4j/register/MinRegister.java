@@ -71,6 +71,11 @@ public final class MinRegister<V extends Comparable<? super V>> extends ExtremeR
         return MinRegister.<V>type();
     }
 
+    @Override
+    public MinRegister<V> merge(MinRegister<V> other) {
+        return Mergeable.super.merge(other);
+    }
+
     private Object writeReplace() {
         return SerialForm.of(this);
     }

@@ -90,6 +90,11 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
         return MultiValueRegister.<V>type();
     }
 
+    @Override
+    public MultiValueRegister<V> merge(MultiValueRegister<V> other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns the values of the latest concurrent assignments.
      *

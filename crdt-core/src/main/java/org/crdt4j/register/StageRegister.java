@@ -86,6 +86,11 @@ public final class StageRegister extends LatticeCrdt<LatticeValue<String>, Value
         return named(typeName, stages);
     }
 
+    @Override
+    public StageRegister merge(StageRegister other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns the current stage.
      *

@@ -101,6 +101,11 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         return MovableList.<E>type();
     }
 
+    @Override
+    public MovableList<E> merge(MovableList<E> other) {
+        return Mergeable.super.merge(other);
+    }
+
     Items<E> items() {
         Items<E> known = items;
         if (known == null) {

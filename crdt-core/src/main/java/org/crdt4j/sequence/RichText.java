@@ -93,6 +93,11 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
         return type();
     }
 
+    @Override
+    public RichText merge(RichText other) {
+        return Mergeable.super.merge(other);
+    }
+
     private Order order() {
         return store().text().order();
     }

@@ -75,6 +75,11 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>>
     }
 
     @Override
+    public Sequence<E> merge(Sequence<E> other) {
+        return Mergeable.super.merge(other);
+    }
+
+    @Override
     public int size() {
         return order().length();
     }

@@ -80,6 +80,11 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
         return type();
     }
 
+    @Override
+    public Text merge(Text other) {
+        return Mergeable.super.merge(other);
+    }
+
     /**
      * Returns the length.
      *

@@ -106,6 +106,11 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
     }
 
     @Override
+    public AddWinsSet<E> merge(AddWinsSet<E> other) {
+        return Mergeable.super.merge(other);
+    }
+
+    @Override
     public boolean contains(Object element) {
         return store().containsKey(element);
     }

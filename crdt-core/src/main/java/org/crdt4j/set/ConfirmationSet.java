@@ -106,6 +106,11 @@ public final class ConfirmationSet<P>
         return ConfirmationSet.<P>type();
     }
 
+    @Override
+    public ConfirmationSet<P> merge(ConfirmationSet<P> other) {
+        return Mergeable.super.merge(other);
+    }
+
     private static <P> Both<Map<Set<P>, Optional<Integer>>, Set<P>> checked(
             Both<Map<Set<P>, Optional<Integer>>, Set<P>> decoded) {
         Map<?, ? extends Optional<?>> seals = decoded.first();

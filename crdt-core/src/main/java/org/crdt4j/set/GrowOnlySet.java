@@ -74,6 +74,11 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
     }
 
     @Override
+    public GrowOnlySet<E> merge(GrowOnlySet<E> other) {
+        return Mergeable.super.merge(other);
+    }
+
+    @Override
     public boolean contains(Object element) {
         return live.contains(element);
     }

@@ -107,6 +107,11 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
         return LastWriterWinsSet.<E>type();
     }
 
+    @Override
+    public LastWriterWinsSet<E> merge(LastWriterWinsSet<E> other) {
+        return Mergeable.super.merge(other);
+    }
+
     private static boolean isIn(@Nullable DotFun<Stamped<Boolean>> writes) {
         return LastWriterWins.value(writes).isPresent();
     }

@@ -109,6 +109,11 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         return RemoveWinsSet.<E>type();
     }
 
+    @Override
+    public RemoveWinsSet<E> merge(RemoveWinsSet<E> other) {
+        return Mergeable.super.merge(other);
+    }
+
     private static boolean isIn(@Nullable RemoveWins events) {
         return events != null && events.isThere();
     }

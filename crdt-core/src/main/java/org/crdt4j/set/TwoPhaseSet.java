@@ -88,6 +88,11 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     }
 
     @Override
+    public TwoPhaseSet<E> merge(TwoPhaseSet<E> other) {
+        return Mergeable.super.merge(other);
+    }
+
+    @Override
     public boolean contains(Object element) {
         return present.contains(element);
     }

@@ -89,6 +89,11 @@ public final class BloomFilter extends Sketch implements Mergeable<BloomFilter>,
         return type(filter);
     }
 
+    @Override
+    public BloomFilter merge(BloomFilter other) {
+        return Mergeable.super.merge(other);
+    }
+
     private static BloomShape shapeFor(long expectedInsertions, double falsePositiveRate) {
         if (expectedInsertions < 1) {
             throw new IllegalArgumentException("at least 1 insertion must be expected, not " + expectedInsertions);

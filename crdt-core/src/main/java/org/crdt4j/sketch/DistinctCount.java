@@ -94,6 +94,11 @@ public final class DistinctCount extends Sketch implements Mergeable<DistinctCou
         return type((LogLogShape) shape());
     }
 
+    @Override
+    public DistinctCount merge(DistinctCount other) {
+        return Mergeable.super.merge(other);
+    }
+
     private static LogLogShape shapeFor(int precision) {
         if (!isPossible(precision)) {
             throw new IllegalArgumentException("the precision must be from " + LogLogShape.MIN_PRECISION + " to "

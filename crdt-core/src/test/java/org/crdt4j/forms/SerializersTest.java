@@ -25,6 +25,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.document.Document;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -90,6 +91,16 @@ class SerializersTest {
     @ValueSource(strings = {"java", "kryo", "kryo-registered"})
     void recordedForms_areRead(String host) throws IOException {
         SampleFiles.check(Path.of("src/test/resources/serial-forms/0.6.0", host + ".gz"), Host.named(host), 1);
+    }
+
+    /** Java serialization confuses references to an inherited method, such as the {@code ::merge} of two types in one Spark job. */
+    @Test
+    void everyClass_declaresMergeItself() throws NoSuchMethodException {
+        for (Class<?> type : FormTable.classes()) {
+            if (Mergeable.class.isAssignableFrom(type)) {
+                assertEquals(type, type.getDeclaredMethod("merge", type).getReturnType());
+            }
+        }
     }
 
     @Test
