@@ -13,6 +13,7 @@ import org.crdt4j.benchmarks.report.Section;
 
 /** The parts of the page on performance. Each is measured and stored by itself, so that it can fail and be repeated alone. */
 enum PagePart {
+    PLAIN(Section.PLAIN),
     UPDATES(Section.UPDATES, Section.TEXT),
     OBJECTS(Section.OBJECTS, Section.STORAGE),
     NODES(Section.PAIR, Section.CLUSTER),
@@ -46,7 +47,7 @@ enum PagePart {
 
     /** Returns whether a run without {@code --only} measures it. Such a run keeps the stored figures of the other parts. */
     boolean isMeasuredByDefault() {
-        return this != KEYSTROKES && this != CONFIRMED;
+        return this != KEYSTROKES && this != CONFIRMED && this != PLAIN;
     }
 
     List<Cell> cells(PerformancePage page) {
@@ -66,7 +67,7 @@ enum PagePart {
     /** Returns the programs that measure the other cells. */
     List<Probe> probes() {
         return switch (this) {
-            case UPDATES, CACHE -> List.of();
+            case PLAIN, UPDATES, CACHE -> List.of();
             case OBJECTS ->
                 List.of(
                         Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),
@@ -99,6 +100,7 @@ enum PagePart {
         boolean isPlain = cell.contender().equals("FLOOR") || cell.measure() == Measure.TEXT_FLOOR;
         Effort effort = switch (this) {
             case UPDATES, OBJECTS -> isPlain ? SHORT_PATH : LONG_PATH;
+            case PLAIN -> LONG_PATH;
             case CACHE -> CACHED;
             default -> SHORT_PATH;
         };

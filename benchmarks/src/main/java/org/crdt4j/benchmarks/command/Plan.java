@@ -100,7 +100,8 @@ final class Plan {
             case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));
             case UPDATES -> steps.addAll(ManyObjects.updates(measure, request.mode(), efforts));
             case CHANGES -> changes(measure);
-            case CACHE -> throw new IllegalStateException("the cache is measured as a part of the page");
+            case PLAIN, CACHE ->
+                throw new IllegalStateException(measure.section() + " is measured as a part of the page");
             case STORAGE -> throw new IllegalStateException("storage is measured by a probe");
         }
     }

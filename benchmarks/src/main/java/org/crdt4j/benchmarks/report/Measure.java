@@ -13,6 +13,7 @@ import static org.crdt4j.benchmarks.report.Section.HEAP;
 import static org.crdt4j.benchmarks.report.Section.KEYSTROKES;
 import static org.crdt4j.benchmarks.report.Section.OBJECTS;
 import static org.crdt4j.benchmarks.report.Section.PAIR;
+import static org.crdt4j.benchmarks.report.Section.PLAIN;
 import static org.crdt4j.benchmarks.report.Section.REPLICAS;
 import static org.crdt4j.benchmarks.report.Section.SIMULATED;
 import static org.crdt4j.benchmarks.report.Section.SPACES;
@@ -288,6 +289,9 @@ public enum Measure {
     SPACES_MILLION(SPACES, "million", "loading and writing one of N new spaces, in 256 MB", "spaces-million"),
     SPACES_MILLION_HEAP(
             SPACES, "million", "live heap after N spaces", "spaces-million-heap", Target.absolute(256 << 20)),
+
+    PLAIN_STORED(PLAIN, "plain", "load a set of N, add and save", "StoredSet.loadAddSave"),
+    PLAIN_FOLDED(PLAIN, "plain", "one delta in a fold of N", "FoldedDeltas.fold"),
 
     CACHE_HIT(CACHE, "cache", "a hit", "CacheHit.ours"),
     CACHE_PLAIN(CACHE, "cache", "a hit in Caffeine", "CacheHit.caffeine"),

@@ -39,6 +39,8 @@ public enum Section {
     CLIENTS(Kind.CLIENTS, "Clients and history"),
     /** Spaces in a database. */
     SPACES(Kind.SPACES, "Spaces on PostgreSQL"),
+    /** Objects that an application stores and merges by itself. */
+    PLAIN(Kind.PAGE, "A plain set"),
     /** The cache of the Spring Boot starter. */
     CACHE(Kind.PAGE, "A cache hit"),
     /** Our server for Yjs beside those of npm. */

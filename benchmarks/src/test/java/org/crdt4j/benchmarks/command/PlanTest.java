@@ -69,6 +69,7 @@ class PlanTest {
         plan("--updates").steps().forEach(step -> made.add(step.measure()));
         plan("--changes").steps().forEach(step -> made.add(step.measure()));
         PagePart.CACHE.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
+        PagePart.PLAIN.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         for (Measure measure : Measure.values()) {
             assertEquals(measure.isTimed(), made.contains(measure), measure::name);
         }
@@ -112,10 +113,10 @@ class PlanTest {
     }
 
     @Test
-    void onlyTwoPartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
+    void onlyThreePartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
         for (PagePart part : PagePart.values()) {
             assertEquals(
-                    part != PagePart.KEYSTROKES && part != PagePart.CONFIRMED,
+                    part != PagePart.KEYSTROKES && part != PagePart.CONFIRMED && part != PagePart.PLAIN,
                     Request.parse(List.of("--page")).wants(part),
                     part::title);
             assertTrue(Request.parse(List.of("--page", "--only", part.title())).wants(part), part::title);
