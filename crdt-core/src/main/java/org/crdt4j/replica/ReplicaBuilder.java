@@ -240,6 +240,10 @@ public final class ReplicaBuilder {
      * agree, but removed data may return with it; {@link #onLateChange} tells you. The work is done by a node, or else by {@link Replica#digest},
      * {@link Replica#deltasSince} and {@link Replica#compact()}, which then may make events.
      *
+     * <p>These events record the age of traces and remove them. Listeners do not hear them, and the history of a space shows them as
+     * revisions without objects. They count as changes for a time to live, so an object that was changed recently can stay longer by up
+     * to this time.
+     *
      * @param time counts from a removal. It should be longer than two replicas stay offline one after the other, than the age of any backup that you may restore, and than the delay of any write with a
      *     time of its own. Use the same at all replicas: the shortest time wins. It is measured by their wall clocks
      * @throws IllegalArgumentException if it is less than a millisecond
@@ -275,6 +279,8 @@ public final class ReplicaBuilder {
      * Chooses to forget like {@link #forgetAfter}, and sets how long a silent replica is waited for. Unlike that setting, it keeps the removals
      * of maps and the counts of a silent replica until that has returned or is retired, keeps the removals of a map with late writes until
      * there is a {@linkplain Compaction#watermark watermark}, and lets trees drop old moves. Prefer {@code forgetAfter}, which takes precedence.
+     *
+     * <p>In spaces and shards it is the same as {@code forgetAfter}.
      *
      * @param patience the time; use the same at all replicas
      * @throws IllegalArgumentException if it is less than a millisecond

@@ -19,7 +19,6 @@ import org.crdt4j.kotlin.submit
 import org.crdt4j.kotlin.watch
 import org.crdt4j.spaces.Space
 
-// snippet: android-activity
 class ListActivity : Activity() {
     private val input by lazy { EditText(this) }
     private val add by lazy { Button(this).apply { text = "Add" } }
@@ -34,6 +33,7 @@ class ListActivity : Activity() {
         setContentView(column)
     }
 
+    // snippet: android-activity
     override fun onStart() {
         super.onStart()
         val spaces = (application as ShoppingApp).spaces
@@ -53,6 +53,7 @@ class ListActivity : Activity() {
             rows.addAll(shopping?.items.orEmpty().map { "${it.amount} ${it.title}" })
         }
     }
+    // end
 
     override fun onStop() {
         add.setOnClickListener(null)
@@ -61,4 +62,3 @@ class ListActivity : Activity() {
         super.onStop()
     }
 }
-// end

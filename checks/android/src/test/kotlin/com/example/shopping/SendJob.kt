@@ -10,7 +10,6 @@ import android.content.Context
 import java.time.Duration
 import java.util.concurrent.Future
 
-// snippet: android-job
 class SendJob : JobService() {
     private var sending: Future<*>? = null
 
@@ -36,4 +35,3 @@ class SendJob : JobService() {
         }
     }
 }
-// end

@@ -20,6 +20,13 @@ import org.jspecify.annotations.Nullable;
  * change one that was given to a store or came from it.
  *
  * <p>Applications only choose a store. {@code StoreLaws} in the test kit checks one of your own.
+ *
+ * <p>Data expires in spaces that are not opened only if a store overrides three more methods, as {@code MemoryStore} does. {@code
+ * keepsDeadlines} returns true. {@code marksBetween} includes both of its bounds; each server calls it once in each {@code
+ * pollEvery}, so it needs an index on the name. {@code Lease.append(batch, stamp)} gives its commit the tag {@code
+ * Head.stamped(randomTag, stamp)}, without which the servers load each changed space once more to find its deadline. A store that
+ * wraps another one has to pass all three on. They are internal, so a later release may change them, and {@code StoreLaws} does not
+ * check them.
  */
 public interface Store extends AutoCloseable {
 

@@ -48,9 +48,7 @@ final class DatabasesTest {
     @Test
     void lawsHold() {
         assertDoesNotThrow(() -> {
-            // snippet: databases-laws
             StoreLaws.of(MemoryStore::new).check(); // a new, empty store for each law
-            // end
         });
     }
 }

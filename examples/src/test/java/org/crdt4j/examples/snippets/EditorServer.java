@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: yjs-server
 import java.io.IOException;
 import java.nio.file.Path;
 import org.crdt4j.jdbc.JdbcStore;
@@ -11,6 +10,7 @@ import org.crdt4j.spaces.Spaces;
 public class EditorServer {
     /** The arguments are the file of the database and the port. */
     public static void main(String[] arguments) throws IOException {
+        // snippet: yjs-server
         try (Spaces spaces = Spaces.builder("editors")
                         .store(JdbcStore.file(Path.of(arguments[0])))
                         .open();
@@ -20,6 +20,6 @@ public class EditorServer {
             System.out.println("editors connect to ws://127.0.0.1:" + server.port() + "; press Enter to stop");
             System.in.read();
         }
+        // end
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: inspector
 import java.io.IOException;
 import org.crdt4j.inspector.Inspector;
 import org.crdt4j.net.node.GossipNode;
@@ -9,6 +8,7 @@ import org.crdt4j.replica.Replica;
 
 public class InspectedNode {
     public static void main(String[] arguments) throws IOException {
+        // snippet: inspector
         try (Replica replica = Replica.builder("eu").open();
                 GossipNode node = GossipNode.builder(replica).start();
                 Inspector inspector = Inspector.attach(node).listen(0)) { // 0 takes any free port
@@ -16,6 +16,6 @@ public class InspectedNode {
             System.out.println("open " + inspector.url() + " and press Enter to stop");
             System.in.read();
         }
+        // end
     }
 }
-// end

@@ -57,11 +57,9 @@ final class KafkaTest {
             tx.counter("17/total").increment(3);
         });
         // end
-        // snippet: kafka-confirm
         objects.confirm(() -> objects.<String>set("17/items").add("milk"))
                 .thenRun(() -> System.out.println("survives the end of this process"))
                 .get(30, TimeUnit.SECONDS);
-        // end
         String token = objects.readToken("17/items").toText(); // in a header of a response
         boolean seen = objects.await(ShardToken.parse(token), Duration.ofSeconds(1)); // at any other instance
         assertTrue(seen);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: yjs-hooks
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.crdt4j.yjs.ProseMirrorJson;
 
 public class PageServer {
     static YServer serve(Spaces spaces, int port, Map<String, String> pages, Consumer<String> log) {
+        // snippet: yjs-hooks
         return YServer.builder(spaces)
                 .port(port)
                 .firstContent((name, draft) -> {
@@ -31,6 +31,7 @@ public class PageServer {
                     }
                 })
                 .start();
+        // end
     }
 
     /** The arguments are the file of the database and the port. */
@@ -46,4 +47,3 @@ public class PageServer {
         }
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: kafka-objects
 import java.time.Duration;
 import java.util.Properties;
 import org.crdt4j.kafka.KafkaObjects;
@@ -9,6 +8,7 @@ import org.crdt4j.kafka.KafkaObjects;
 public class SharedCart {
     /** The argument is the address of a broker, such as localhost:9092. */
     public static void main(String[] arguments) throws InterruptedException {
+        // snippet: kafka-objects
         Properties kafka = new Properties();
         kafka.put("bootstrap.servers", arguments[0]);
 
@@ -23,6 +23,6 @@ public class SharedCart {
                 System.out.println(second.set("cart/ann").snapshot()); // prints [milk]
             }
         }
+        // end
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: databases-postgres
 import com.zaxxer.hikari.HikariDataSource;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.spaces.Space;
@@ -12,6 +11,7 @@ public class SpacesOnPostgres {
     public static void main(String[] arguments) {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(arguments[0]);
+            // snippet: databases-postgres
             try (Spaces spaces = Spaces.builder("shop-1")
                     .store(JdbcStore.of(pool).createSchema())
                     .open()) {
@@ -19,7 +19,7 @@ public class SpacesOnPostgres {
                 ann.confirm(() -> ann.counter("visits").increment()).join(); // waits for the commit
                 System.out.println(ann.counter("visits").value()); // prints 1, and 2 in the next run
             }
+            // end
         }
     }
 }
-// end

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The code of docs/operate/transport.md. */
 class TransportsTest {
 
-    // snippet: broadcast
     /** Sends local changes to a topic, and takes those of others from it. */
     static Subscription broadcast(Replica replica, Consumer<byte[]> publish) {
         return replica.onPush(publish);
@@ -34,7 +33,6 @@ class TransportsTest {
         Reaction reaction = replica.receive(message);
         return reaction.lacks();
     }
-    // end
 
     @Test
     void exchange_makesBothEqual() {

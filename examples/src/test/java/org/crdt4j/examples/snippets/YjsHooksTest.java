@@ -212,13 +212,11 @@ final class YjsHooksTest {
         BlockingQueue<String> lines = new LinkedBlockingQueue<>();
         Consumer<String> log = lines::add;
         try (Spaces spaces = Spaces.builder("editors").store(new MemoryStore()).open()) {
-            // snippet: yjs-connects
             YServer server = YServer.builder(spaces)
                     .onConnect(editor -> log.accept(editor.user() + " opens " + editor.document()))
                     .onDisconnect(editor -> log.accept(editor.user() + " leaves " + editor.document()))
                     .onStateless(message -> message.reply("received: " + message.text()))
                     .start();
-            // end
             try (server) {
                 new Page(server.port(), "/plans").close();
                 assertEquals("anonymous opens plans", lines.take());

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The store is {@linkplain #isExclusive exclusive}: while it is open, the file cannot be opened again, by this process or by another. The file
  * may be restored from a backup or copied to another device while it is closed, since each opening writes under a new identity. After a restore,
  * the {@linkplain #feed feed} goes on with the next commit, and reports the restored spaces only to a reader that starts at 0.
+ *
+ * <p>A process that is killed frees the file at once. A large value or snapshot is stored in parts, since Android cannot read a row
+ * of several megabytes. When a space leaves the device, its content is overwritten and the file shrinks. {@code JdbcStore} cannot
+ * read the file.
  */
 public final class AndroidStore implements Store {
 

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * that needs no space has no connection. No method blocks or uses the disk, so the main thread may call all of them.
  *
  * <p>Keep one instance for each file, for example in your {@code Application}. Futures complete on a thread of the library. Thread-safe.
+ *
+ * <p>While nothing changes, open spaces make no call to their store. They keep one connection, on which the server sends a few bytes
+ * every 15 seconds. Without a network they try again after pauses of up to 30 seconds.
  */
 public final class AppSpaces {
 

@@ -10,7 +10,11 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.replica.Subscription;
 
-/** Lets a client connect as soon as the device has a network again, or another one. Otherwise it notices that within about a minute. */
+/**
+ * Lets a client connect as soon as the device has a network again, or another one. Otherwise it notices that within about a minute.
+ *
+ * <p>It listens to the broadcast {@code CONNECTIVITY_ACTION}.
+ */
 public final class NetworkChanges {
 
     private NetworkChanges() {}

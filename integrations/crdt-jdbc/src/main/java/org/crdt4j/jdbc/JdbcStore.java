@@ -55,6 +55,14 @@ public final class JdbcStore implements Store {
      * Returns a store that borrows connections from a pool, and never closes the pool. With PostgreSQL it keeps one to hear of other
      * processes, unless the pool has none to spare.
      *
+     * <p>A call fails when the database is silent for the network timeout of the pool, or for 30 seconds if the pool has none. A large
+     * request gets one more second for each megabyte, which doubles after each timeout. After a timeout the store aborts the connection,
+     * and the commit is repeated on another. The store also aborts a connection to a standby and tries others, and throws {@link
+     * StoreException} if it finds none to the primary.
+     *
+     * <p>A notification follows its commit in a transaction of its own, so commits do not wait for each other. Each notification and
+     * each signal takes a transaction id.
+     *
      * @param pool gives connections to the primary server that are in no transaction of the application
      */
     public static JdbcStore of(DataSource pool) {
@@ -75,6 +83,10 @@ public final class JdbcStore implements Store {
 
     /**
      * Opens a store in a file of SQLite. The file, its directory and the tables are created if they are missing.
+     *
+     * <p>The store makes the file smaller when a quarter of it or more is unused. It checks that at the start, after it has written a
+     * snapshot, and after a space was deleted. The content of a deleted space is overwritten, and leaves the {@code -wal} file as soon
+     * as no other program is reading; the name of the space stays.
      *
      * @throws IllegalStateException if the driver of SQLite is missing
      * @throws StoreException if the file cannot be opened, or is no database
@@ -117,6 +129,9 @@ public final class JdbcStore implements Store {
      * Creates the tables in the current schema unless it has them, and returns this store. Any number of processes may do so at once. A user
      * who may not create tables there uses those that the search path leads to. Tables that version 0.3.0 or a migration has created are
      * used wherever they are in the search path.
+     *
+     * <p>A follower finds and creates its own tables by the same rules, with one exception. If both the current schema and a later one
+     * have tables for spaces, the tables of followers in the later one belong to the other store, so the follower creates its own.
      *
      * @throws IllegalStateException if only a later schema of the search path has tables, and this method has created those. They may hold
      *     the spaces of this application or of another, so choose with {@link #inSchema}

@@ -70,6 +70,11 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     /**
      * Returns a builder.
      *
+     * <p>The properties may be those of your other Kafka clients. The library ignores those for acknowledgements, retries, transactions
+     * and group membership, except {@code group.protocol}, because it needs its own values for them. The default compression, LZ4, makes
+     * JDK 24 and newer print a warning. To avoid it, pass {@code --enable-native-access}, or set {@code compression.type=gzip} at all
+     * instances.
+     *
      * @param name the prefix of the topics {@code NAME.changes} and {@code NAME.states}
      * @param properties the Kafka client settings: {@code bootstrap.servers} and any security settings
      */

@@ -74,7 +74,12 @@ public final class KafkaObjectsBuilder {
         return replicas(replica -> replica.codec(codec));
     }
 
-    /** Registers a CRDT type of your own. */
+    /**
+     * Registers a CRDT type of your own.
+     *
+     * <p>An instance keeps objects whose type it does not know, without reading them. So a type can be added while old instances still
+     * run.
+     */
     public KafkaObjectsBuilder type(CrdtType<?, ?, ?> type) {
         Objects.requireNonNull(type, "type");
         return replicas(replica -> replica.type(type));
@@ -83,6 +88,9 @@ public final class KafkaObjectsBuilder {
     /**
      * Drops the traces of removed data after some time, in every shard; see {@link ReplicaBuilder#forgetAfter}. By default they stay. To hear of
      * changes that come later, call {@code replicas(replica -> replica.onLateChange(listener))}.
+     *
+     * <p>An open shard drops old traces when its snapshot is written. An empty object is dropped only if its shard stays open for the
+     * {@link ReplicaBuilder#retention retention}, which is set through {@link #replicas}.
      *
      * @param time longer than an instance can be cut off from the brokers; the same at all instances
      */

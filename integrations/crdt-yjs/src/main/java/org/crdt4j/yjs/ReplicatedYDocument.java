@@ -181,6 +181,9 @@ public final class ReplicatedYDocument {
      * Edits the document. All edits form one change: other replicas receive all of them or none. If the code throws an exception, nothing
      * changes.
      *
+     * <p>The cost of an edit does not grow with the document. Only reporting a change of formatting to a listener goes through the whole
+     * text. A document that is changed inside a transaction takes twice the memory, because the transaction works on a copy.
+     *
      * @param edits edits the document; it must not keep a reference to it, and may only read other objects of the replica
      * @throws org.crdt4j.error.LimitExceededException if the change is too large for a message; nothing has changed
      */

@@ -31,6 +31,16 @@ import org.jspecify.annotations.Nullable;
  * as in JavaScript.
  *
  * <p>Not thread-safe.
+ *
+ * <p>The blocks of the editor Lexical are texts with attributes, embedded in the text {@code root}. Read them with {@code runs()} of
+ * that {@link YText}, and add one with {@code insertText}. Lexical puts a map before each run of characters, and that map has the
+ * formatting of the run.
+ *
+ * <p>Yjs 14 has one kind of shared type, which Java gets as a {@link YXmlFragment} or {@link YXmlElement}. Call {@code asMap()},
+ * {@code asText()} or {@code asArray()} to use it as one of these. In its indexes, each character counts as one child.
+ *
+ * <p>A nested document is read as a map with the key {@code guid}, written with {@code putDocument} or {@code insertDocument}, and
+ * listed by {@code subdocuments()}. Its content is a document of its own, usually named by its GUID.
  */
 public final class YDocument {
 

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Without visitors, it costs only the memory of its threads. With visitors, each change of an object is formatted once, and the status
  * is read once per second and visitor. Close it before the replica. Thread-safe.
+ *
+ * <p>Up to twelve browsers can watch the changes, and the replica never waits for a slow browser. Listing large objects takes
+ * processor time, because the inspector encodes them to get their size.
  */
 public final class Inspector implements AutoCloseable {
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: backup
 import java.nio.file.Path;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.replica.Replica;
@@ -25,4 +24,3 @@ public class Backup {
         return Replica.builder("eu").storage(DurableStorage.open(directory)).open();
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: forget-after
 import java.time.Duration;
 import java.time.Instant;
 import org.crdt4j.replica.Replica;
@@ -9,6 +8,7 @@ import org.crdt4j.replica.ReplicatedMap;
 
 public class ForgetRemovals {
     public static void main(String[] arguments) {
+        // snippet: forget-after
         try (Replica shop = Replica.builder("shop")
                 .forgetAfter(Duration.ofDays(30))
                 .onLateChange(late -> System.out.println("please check " + late.object()))
@@ -22,6 +22,6 @@ public class ForgetRemovals {
             prices.put("tea", 300, lastWeek); // a write that arrives a week late
             System.out.println(prices.snapshot()); // prints {}
         }
+        // end
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: yjs-document
 import java.util.Map;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.yjs.ReplicatedYDocument;
@@ -11,6 +10,7 @@ import org.crdt4j.yjs.YXmlElement;
 public class Minutes {
     public static void main(String[] arguments) {
         try (Replica replica = Replica.builder("office").open()) {
+            // snippet: yjs-document
             ReplicatedYDocument page = ReplicatedYDocument.of(replica, "minutes");
             page.update(document -> {
                 YXmlElement heading = document.xml("prosemirror").insertElement(0, "h1");
@@ -20,7 +20,7 @@ public class Minutes {
             });
             String xml = page.read(document -> document.xml("prosemirror").value());
             System.out.println(xml); // prints <h1><strong>Minutes</strong> of today</h1>
+            // end
         }
     }
 }
-// end

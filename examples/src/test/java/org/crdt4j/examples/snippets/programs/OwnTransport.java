@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: exchange
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,6 +9,7 @@ import java.util.function.Function;
 import org.crdt4j.replica.Replica;
 
 public class OwnTransport {
+    // snippet: exchange
     /** The server calls this with the body of a request, and sends the replies back. */
     public static List<byte[]> answer(Replica replica, byte[] message) {
         List<byte[]> replies = new ArrayList<>();
@@ -26,6 +26,7 @@ public class OwnTransport {
             }
         }
     }
+    // end
 
     public static void main(String[] arguments) {
         try (Replica ship = Replica.builder("ship").open();
@@ -40,4 +41,3 @@ public class OwnTransport {
         }
     }
 }
-// end

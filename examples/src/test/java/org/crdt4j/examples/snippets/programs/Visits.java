@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: durable
 import java.nio.file.Path;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.replica.Replica;
@@ -9,14 +8,15 @@ import org.crdt4j.replica.Replica;
 public class Visits {
     public static void main(String[] arguments) {
         Path directory = Path.of(arguments[0], "eu"); // the argument is a directory
+        // snippet: durable
         try (Replica replica =
                 Replica.builder("eu").storage(DurableStorage.open(directory)).open()) {
             replica.counter("visits").increment();
         }
+        // end
         try (Replica replica =
                 Replica.builder("eu").storage(DurableStorage.open(directory)).open()) {
             System.out.println(replica.counter("visits").value()); // prints 1
         }
     }
 }
-// end

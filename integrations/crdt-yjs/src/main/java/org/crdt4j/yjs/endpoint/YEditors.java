@@ -33,6 +33,14 @@ import org.jspecify.annotations.Nullable;
  * gives it a port, and a {@link org.crdt4j.spaces.servlet.SocketServlet} a path in your web server. Thread-safe.
  *
  * <p>Other browsers see an edit, and its author gets the acknowledgement, only when it is stored.
+ *
+ * <p>The server answers with the first subprotocol that a page offers. It does not queue edits for a browser that reads slowly, but
+ * later sends that browser one update with all that it lacks.
+ *
+ * <p>Version 2 of the Hocuspocus provider may connect without a token, for example with a cookie. The access function then gets an
+ * empty token, and the page hears of a refusal after 5 seconds. Once a socket has carried a token, each document on it needs one.
+ * Version 2 cannot be told that a document is closed, so it gets the reason in {@code onAuthenticationFailed}, also for a deletion.
+ * Version 3 with a token looks the same to the server, and gets both that call and {@code onClose}.
  */
 public final class YEditors implements SocketEndpoint, AutoCloseable {
 
@@ -89,13 +97,23 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     /**
      * Returns a builder for documents that are spaces: loaded for the first editor and unloaded after the last. The document {@code notes} is
      * the object {@code document} of the space {@code doc/notes}.
+     *
+     * <p>A document is unloaded a second after its last editor has left. Cursors reach other processes as notifications of PostgreSQL,
+     * which are never stored. If the spaces keep their history, each revision names the user who made the edit. Edits of several users
+     * that waited for the database may be stored as one revision, which then has no author.
      */
     public static Builder builder(Spaces spaces) {
         Objects.requireNonNull(spaces, "spaces");
         return new Builder(settings -> new SpaceSource(spaces, settings.prefix, settings.limits, settings.nanoTime));
     }
 
-    /** Returns a builder for documents that are objects of a replica, and so all in memory. The document {@code notes} is {@code doc/notes}. */
+    /**
+     * Returns a builder for documents that are objects of a replica, and so all in memory. The document {@code notes} is {@code doc/notes}.
+     *
+     * <p>Cursors reach other nodes through the expiring map {@code yjs-presence/doc/notes}. A new node reports a page as synced only
+     * after it has the data of its cluster. With a durable storage, each edit and shared cursor waits for the disk on a thread of the
+     * web server.
+     */
     public static Builder builder(Replica replica) {
         Objects.requireNonNull(replica, "replica");
         return new Builder(settings -> new ReplicaSource(replica, settings.prefix, settings.limits, settings.nanoTime));
@@ -348,6 +366,13 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
          * Sets where a new document gets its content. The content is stored once, also if several processes open the document together. Each
          * of them may call the hook, so give it no other effects. Needs spaces.
          *
+         * <p>If the hook writes nothing, it is called each time an editor opens the document, until a user writes it. Editors that have the
+         * document open get such later content too. Reading from Java does not call the hook. A document gets no first content if an import
+         * has written it, if Java code has written it directly in its space, or if users have emptied it.
+         *
+         * <p>After an exception, the pause is a second, and doubles up to 30 seconds. The editors stay connected, and what they type
+         * meanwhile is added afterwards. An edit from Java calls the hook on its own thread, and fails with its exception.
+         *
          * @param hook gets the name and an empty draft when an editor opens a document that is new or was deleted, or Java code edits it
          *     through {@link YEditors#document}. If it writes nothing, the document starts empty. If it throws for an editor, it is called
          *     again after a pause. Only the editors of that document wait for it
@@ -360,6 +385,18 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         /**
          * Sets the listener for documents that were edited or deleted, and have then been {@linkplain #quietPeriod quiet}. Set it in
          * every process; one of them makes the call. At its first start it gets all such documents. Needs spaces in a {@code JdbcStore}.
+         *
+         * <p>A call that throws is repeated after a second, and then after pauses that double up to five minutes. If its process is killed,
+         * another process or the next start repeats it after about 30 seconds. Two calls for one document overlap only if a process is
+         * paused or loses the database for 30 seconds during a call.
+         *
+         * <p>A process runs a few calls at once, and starts further ones when calls are slow, up to 256. So a call that blocks does not hold
+         * up the calls for small documents. The calls for large documents wait for each other while their copies fill their part of the
+         * heap.
+         *
+         * <p>A document that was never written, or has only its first content, causes no call. An update does not count as an edit while it
+         * cannot be applied because an earlier update is missing. But a document that was deleted and has got first content again does cause
+         * a call, in which {@link YChangedDocument#isEdited} is false. An import and the edits of Java code cause a call without authors.
          *
          * @param listener is called at least once after the last change: if it throws or its process ends, the call is repeated. It is called
          *     for several documents at once, and one at a time for each. Edits do not wait for it

@@ -72,7 +72,6 @@ final class EditorHooksTest {
             return request -> YGrant.write(request.token());
         }
 
-        // snippet: spring-editor-hooks
         @Bean
         EditorFirstContent fromPages(JdbcClient sql) {
             return (name, draft) -> sql.sql("select body from pages where name = ?")
@@ -92,7 +91,6 @@ final class EditorHooksTest {
                 }
             };
         }
-        // end
 
         @Bean
         EditorConnections visitors(YEditors editors) {
