@@ -728,6 +728,9 @@
                 <excludeArtifact>crdt4j-released</excludeArtifact>
                 <excludeArtifact>crdt4j-spring-boot-3</excludeArtifact>
                 <excludeArtifact>crdt4j-stress</excludeArtifact>
+                <excludeArtifact>crdt4j-jobs</excludeArtifact>
+                <excludeArtifact>crdt4j-spark</excludeArtifact>
+                <excludeArtifact>crdt4j-flink</excludeArtifact>
               </excludeArtifacts>
             </configuration>
           </plugin>
