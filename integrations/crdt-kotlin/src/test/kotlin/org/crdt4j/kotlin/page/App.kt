@@ -60,9 +60,7 @@ fun spacesOf(user: String, folder: File): SpacesBuilder {
     folder.mkdirs()
     return Spaces.builder("phone").user(user).store(JdbcStore.file(folder.toPath().resolve("spaces.db")))
 }
-// end
 
-// snippet: kotlin-connect
 fun logIn(user: String, folder: File, server: URI, token: () -> String): Spaces =
     spacesOf(user, folder).server(server, token).open()
 // end
@@ -82,7 +80,6 @@ suspend fun rename(space: Space, name: String) = space.edit {
 }
 // end
 
-// snippet: kotlin-status
 fun statusOf(report: SyncReport): String = when {
     report.hasReason(SyncReason.Kind.LOGIN_NEEDED) -> "Please log in"
     report.state() == SyncStatus.State.DENIED -> "You have no access"
@@ -92,7 +89,6 @@ fun statusOf(report: SyncReport): String = when {
     !report.hasSynced() -> "Loading"
     else -> "All sent"
 }
-// end
 
 data class TodoState(val tasks: List<Task> = emptyList(), val status: String = "Loading")
 
@@ -127,7 +123,6 @@ suspend fun logOut(spaces: Spaces, folder: File) {
 }
 // end
 
-// snippet: kotlin-values
 data class Product(val name: String, val cents: Long, val unit: String = "piece")
 
 val codec: Codec = Codec.builder()
@@ -139,4 +134,3 @@ fun basket(space: Space): Flow<Set<Product>> = space.set<Product>("basket").snap
 fun total(space: Space): Flow<Long> = space.watch {
     set<Product>("basket").sumOf { it.cents } - counter("discount").value()
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kotlin.page.program
 
-// snippet: kotlin-program
 import java.net.URI
 import java.util.Optional
 import kotlinx.coroutines.flow.first
@@ -39,4 +38,3 @@ fun main() = runBlocking {
 
     listOf(ann, bob, server, endpoint, data).forEach { it.close() }
 }
-// end

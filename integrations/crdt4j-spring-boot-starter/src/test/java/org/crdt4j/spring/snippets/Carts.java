@@ -9,7 +9,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-// snippet: spring-spaces
 @RestController
 public class Carts {
 
@@ -19,10 +18,11 @@ public class Carts {
         this.spaces = spaces;
     }
 
+    // snippet: spring-spaces
     @PostMapping("/cart")
     public CompletableFuture<Void> add(Principal user, @RequestBody Order order) {
         Space space = spaces.space("user/" + user.getName());
         return space.confirm(() -> space.set("cart").add(order)); // answers when it is stored
     }
+    // end
 }
-// end

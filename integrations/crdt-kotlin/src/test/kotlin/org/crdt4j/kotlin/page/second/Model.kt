@@ -15,7 +15,6 @@ import org.crdt4j.kotlin.register
 
 data class Plan(val name: String = "My plan", @MergeById("id") val tasks: List<Task> = emptyList())
 
-// snippet: kotlin-second
 data class Task(
     val summary: String, // its name was title
     val done: Boolean = false,
@@ -25,6 +24,7 @@ data class Task(
     val priority: Int = 3, // new
 )
 
+// snippet: kotlin-second
 val history: ClassHistory = ClassHistory.start("title", "done", "notes", "due", "id")
     .renamed("title", "summary")
     .added("priority", 3)
