@@ -130,8 +130,9 @@ public interface ReplicaContext extends EventSource {
      * Creates a context for standalone objects that need a clock of the application, and no monotonic clock.
      *
      * <p>Several objects may be created from it. Each records separately what it has seen, and {@link #context} is the record of the
-     * first. They draw their event numbers from one sequence, so a state grows by a few bytes whenever another object has written in
-     * between; a context for each object avoids that. They all have one identity, so for a second writable copy of the same object use
+     * first. They draw their event numbers from one sequence, and the version of an object ends at the first number that another one has
+     * taken. Later changes are therefore always in {@code deltaSince}, and {@code compact} does not reach them with that version. A context
+     * for each object avoids that. They all have one identity, so for a second writable copy of the same object use
      * {@link Mergeable#fork()}.
      *
      * @param replica the identity of the replica, unique among the replicas of the object

@@ -19,7 +19,7 @@ final class SharedContext implements ReplicaContext {
     private boolean isFirstTaken;
 
     SharedContext(ReplicaId replica, HybridClock clock, LongSupplier ticker) {
-        first = new StandaloneContext(replica, clock, ticker, lastEvent);
+        first = new StandaloneContext(replica, clock, ticker, new EventBlocks(lastEvent));
     }
 
     /** Returns the context for a new, empty object. */

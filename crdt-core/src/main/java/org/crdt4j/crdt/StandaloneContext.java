@@ -33,8 +33,8 @@ final class StandaloneContext implements ReplicaContext {
     /* A random identity is drawn on first use, since many copies are only read or merged. */
     private @Nullable ReplicaId replica;
 
-    /* The last event number of all objects of one SharedContext, or null if this object numbers its events alone. */
-    private final @Nullable AtomicLong lastShared;
+    /* The source of event numbers in a SharedContext, or null if this object numbers its events alone. */
+    private final @Nullable EventBlocks blocks;
 
     /** Creates a context with the system clock, and with a random identity if none is given. */
     StandaloneContext(@Nullable ReplicaId replica) {
@@ -42,15 +42,15 @@ final class StandaloneContext implements ReplicaContext {
     }
 
     StandaloneContext(
-            @Nullable ReplicaId replica, HybridClock clock, LongSupplier ticker, @Nullable AtomicLong lastShared) {
+            @Nullable ReplicaId replica, HybridClock clock, LongSupplier ticker, @Nullable EventBlocks blocks) {
         this.seen = new MutableCausalContext();
         this.replica = replica;
         this.clock = clock;
         this.ticker = ticker;
-        this.lastShared = lastShared;
+        this.blocks = blocks;
     }
 
-    /** Returns the context for a copy of an object. It has the clocks of the original, unless that belongs to a map or a replica. */
+    /** Returns the context for a copy of an object. It has the clocks of the original, unless the application has implemented its context. */
     static StandaloneContext forCopyOf(Object original, @Nullable ReplicaId replica) {
         return original instanceof CausalCrdt<?, ?> causal && causal.replicaContext() instanceof StandaloneContext its
                 ? new StandaloneContext(replica, its.clock, its.ticker, null)
@@ -59,7 +59,7 @@ final class StandaloneContext implements ReplicaContext {
 
     /** Returns a context that has seen nothing, and shares the identity, the clocks and the event numbers with this one. */
     StandaloneContext sibling() {
-        return new StandaloneContext(replica, clock, ticker, lastShared);
+        return new StandaloneContext(replica, clock, ticker, blocks == null ? null : blocks.sibling());
     }
 
     @Override
@@ -77,24 +77,18 @@ final class StandaloneContext implements ReplicaContext {
 
     @Override
     public long nextEvent() {
-        return lastShared == null ? seen.next(replica()) : nextEvents(1);
+        return blocks == null ? seen.next(replica()) : nextEvents(1);
     }
 
     @Override
     public long nextEvents(int count) {
-        if (lastShared == null) {
+        if (blocks == null) {
             return ReplicaContext.super.nextEvents(count);
         }
-        long own = seen.max(replica());
-        while (true) {
-            long shared = lastShared.get();
-            long before = Math.max(own, shared);
-            long last = Math.addExact(before, Math.max(1, count));
-            if (lastShared.compareAndSet(shared, last)) {
-                seen.addInterval(replica(), before + 1, last);
-                return before + 1;
-            }
-        }
+        int taken = Math.max(1, count);
+        long first = blocks.take(seen.max(replica()), taken);
+        seen.addInterval(replica(), first, first + taken - 1);
+        return first;
     }
 
     @Override
