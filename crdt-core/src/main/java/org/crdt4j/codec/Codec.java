@@ -249,7 +249,9 @@ public final class Codec {
 
     private <T extends Crdt<?, ?>> T loadIn(ReplicaContext context, CrdtType<T, ?, ?> type, byte[] saved) {
         T object = type.create(context);
-        Copies.join((Crdt<?, ?>) object, decode(type, saved));
+        Copies.join(
+                (Crdt<?, ?>) object,
+                decode(type, Objects.requireNonNull(saved, "saved is null: create a new object instead")));
         return object;
     }
 

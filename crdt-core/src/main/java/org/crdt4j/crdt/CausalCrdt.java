@@ -43,6 +43,9 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     private @Nullable CausalCrdt<?, ?> parent;
     private boolean isMendingRequested;
 
+    /* Set by Copies.markAsOwned. */
+    transient boolean isOwnedByReplica;
+
     /**
      * Creates a live object over a store.
      *
@@ -65,6 +68,10 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      */
     protected final ReplicaContext replicaContext() {
         return replicaContext;
+    }
+
+    final boolean isNestedInParent() {
+        return parent != null;
     }
 
     /** Returns the store for immediate reading; the next edit may change it in place. */

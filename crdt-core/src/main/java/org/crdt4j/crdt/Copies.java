@@ -29,20 +29,55 @@ public final class Copies {
             throw new IncompatibleTypeException(
                     "an object of type " + found + " cannot be merged into one of type " + expected);
         }
+        checkStandalone(other);
         join((Crdt<?, ?>) self(target), other.state());
         return self(target);
     }
 
     static <T extends Crdt<?, ?>> T fork(Mergeable<T> original, @Nullable ReplicaId identity) {
+        Delta<?> state = self(original).state();
         T copy = original.crdtType().create(StandaloneContext.forCopyOf(original, identity));
-        join((Crdt<?, ?>) copy, self(original).state());
+        join((Crdt<?, ?>) copy, state);
         return copy;
     }
 
-    /** Returns an object as the class that it is. */
+    /** Returns an object as the class that it is, after {@link #checkStandalone}. */
     @SuppressWarnings("unchecked") // T is the class that implements Mergeable<T>
     public static <T extends Crdt<?, ?>> T self(Mergeable<T> object) {
+        checkStandalone(object);
         return (T) object;
+    }
+
+    /** Records that an object belongs to a replica. */
+    public static void markAsOwned(Crdt<?, ?> object) {
+        if (object instanceof CausalCrdt<?, ?> causal) {
+            causal.isOwnedByReplica = true;
+        } else if (object instanceof DotlessCrdt<?, ?> dotless) {
+            dotless.isOwnedByReplica = true;
+        } else if (object instanceof LatticeCrdt<?, ?> lattice) {
+            lattice.isOwnedByReplica = true;
+        }
+    }
+
+    /**
+     * Refuses an object that is a part of another one or of a replica. Its owner would not pass a merge on. It also shares its identity and
+     * its history with the other parts, so their copies would erase each other.
+     */
+    public static void checkStandalone(Object object) {
+        if (object instanceof CausalCrdt<?, ?> causal && causal.isNestedInParent()) {
+            throw notStandalone(object, "is nested in a map or a document", "Do that with the outermost object");
+        }
+        if ((object instanceof CausalCrdt<?, ?> causal && causal.isOwnedByReplica)
+                || (object instanceof DotlessCrdt<?, ?> dotless && dotless.isOwnedByReplica)
+                || (object instanceof LatticeCrdt<?, ?> lattice && lattice.isOwnedByReplica)) {
+            throw notStandalone(object, "belongs to a Replica", "Synchronise or export the replica");
+        }
+    }
+
+    private static IllegalStateException notStandalone(Object object, String place, String advice) {
+        return new IllegalStateException("this " + object.getClass().getSimpleName() + " " + place
+                + ", so it cannot be merged, forked, saved or serialized by itself. " + advice
+                + ", or copy the content with value() and methods such as add and put");
     }
 
     /** Joins a delta that is known to have the type of the object, and returns whether the state grew. */

@@ -24,6 +24,9 @@ public abstract class DotlessCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
     /* null outside of inOneDelta */
     private @Nullable Collector collector;
 
+    /* Set by Copies.markAsOwned. */
+    transient boolean isOwnedByReplica;
+
     /** Creates a live object without an observer. */
     protected DotlessCrdt() {}
 

@@ -22,6 +22,9 @@ public abstract class LatticeCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
     private @Nullable D collected;
     private @Nullable Consumer<? super C> observer;
 
+    /* Set by Copies.markAsOwned. */
+    transient boolean isOwnedByReplica;
+
     /**
      * Creates an empty live object.
      *

@@ -23,6 +23,9 @@ import org.crdt4j.error.IncompatibleTypeException;
  * which is always safe. The identity enters the state with the object's first change, and stays there. An application that loads and
  * changes an object for each request should therefore {@linkplain #fork(ReplicaId) name the identity}.
  *
+ * <p>An object that is nested in a map or a document, or that belongs to a {@code Replica}, has no history of its own. Merging, forking,
+ * saving or serializing it throws an {@link IllegalStateException}, and nothing changes.
+ *
  * <p>A {@link Crdt} of your own gets these methods by implementing {@link #crdtType}. Objects are not thread-safe.
  *
  * @param <T> the class that implements this interface
@@ -56,7 +59,7 @@ public interface Mergeable<T extends Crdt<?, ?>> {
      *
      * <p>The copy must contain every change that was ever made to this object under that identity, and no other copy may write under it
      * from now on. Otherwise a merge <b>loses changes</b>. Both conditions hold under the lock of a row, or for the owner of a key.
-     * Different objects may use the same identity.
+     * Different objects may use the same identity if they are never merged with each other.
      */
     default T fork(ReplicaId identity) {
         return Copies.fork(this, Objects.requireNonNull(identity, "identity"));

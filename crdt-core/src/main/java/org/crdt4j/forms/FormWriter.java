@@ -20,6 +20,7 @@ import java.util.SortedSet;
 import java.util.UUID;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Collisions;
@@ -76,7 +77,11 @@ final class FormWriter implements WireOutput {
     }
 
     private static boolean isScalar(Object value) {
-        return value instanceof String || SCALARS.contains(value.getClass());
+        return isScalarClass(value.getClass());
+    }
+
+    static boolean isScalarClass(Class<?> type) {
+        return type == String.class || SCALARS.contains(type);
     }
 
     /* The types and the codec create such collections themselves, and Kryo cannot restore most of them. No variable can have their classes,
@@ -108,6 +113,7 @@ final class FormWriter implements WireOutput {
     private void writeComposite(Object value) {
         int number = FormTable.numberOf(value);
         if (number >= 0) {
+            Copies.checkStandalone(value);
             out.writeCount(FIRST_OF_TABLE + (long) number);
             FormTable.format(number).write(value, this);
         } else if (value instanceof Optional<?> optional) {

@@ -29,8 +29,11 @@ import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MaxRegister;
 import org.crdt4j.replica.BuiltinTypes;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -146,5 +149,84 @@ class PlainLawsTest {
                 "[{'first':'Ann'},['tea'],{'visits':2},0,null]",
                 json.writeValueAsString(List.of(names, cart, document, new OpPnCounter(), new MaxRegister<Long>()))
                         .replace('"', '\''));
+    }
+
+    @ParameterizedTest
+    @MethodSource(TYPES)
+    <T extends Crdt<D, C> & Mergeable<T>, D extends Delta<D>, C> void objectOfAReplica_isNeitherMergedNorCopied(
+            ByStates<T, D, C> subject) {
+        T guest = subject.type().create(PlainTypes.context(1));
+        subject.change(guest, random);
+        var builder = Replica.builder("dublin").codec(CODEC);
+        if (BuiltinTypes.find(subject.type().name()).isEmpty()) {
+            builder.type(subject.type());
+        }
+        try (Replica replica = builder.open()) {
+            var handle = replica.object("owned", subject.type());
+            assertThrows(IllegalStateException.class, () -> handle.update(owned -> owned.merge(guest)));
+            assertThrows(IllegalStateException.class, () -> handle.read(owned -> owned.fork()));
+            handle.update(owned -> subject.changes().get(0).accept(owned, 3));
+            handle.update(owned -> assertRefused(owned, guest));
+            assertThrows(IllegalStateException.class, () -> handle.read(owned -> CODEC.save(owned)));
+        }
+    }
+
+    @Test
+    void nestedObject_isNeitherMergedNorCopied() {
+        var guest = new Text();
+        guest.append("milk");
+        var notes = ObservedRemoveMap.create(String.class, Text.type());
+        notes.update("ann", note -> note.append("tea"));
+        var before = notes.fork();
+        assertThrows(IllegalStateException.class, () -> notes.update("bob", note -> note.merge(guest)));
+        assertThrows(IllegalStateException.class, () -> notes.read("ann", Text::fork));
+        assertEquals(before, notes);
+        notes.update("ann", note -> assertRefused(note, guest));
+        new Document().at("note").updateText(note -> assertRefused(note, guest));
+    }
+
+    private static <T extends Crdt<?, ?> & Mergeable<T>> void assertRefused(T part, T guest) {
+        List<Object> before = List.of(part.state(), guest.state());
+        List<Executable> calls = List.of(
+                () -> part.merge(guest),
+                () -> guest.merge(part),
+                () -> part.fork(),
+                () -> part.fork(ReplicaId.of(9)),
+                () -> CODEC.mergeInto(part, CODEC.save(guest)),
+                () -> CODEC.save(part),
+                () -> CODEC.saveSince(part, guest.version()),
+                () -> Host.named("java").write().apply(part));
+        calls.forEach(call -> assertThrows(IllegalStateException.class, call));
+        assertEquals(before, List.of(part.state(), guest.state()));
+    }
+
+    @Test
+    void objectsOfOneContext_staySmall_whenTheyWriteInTurn() {
+        ReplicaContext context = PlainTypes.context(1);
+        List<AddWinsSet<String>> sets = List.of(new AddWinsSet<>(context), new AddWinsSet<>(context));
+        var peer = new AddWinsSet<String>();
+        for (int turn = 0; turn < 20_000; turn++) {
+            peer.join(sets.get(0).add("tea"));
+            sets.get(1).add("salt");
+        }
+        assertEquals(sets.get(0), peer);
+        sets.forEach(set -> assertTrue(CODEC.save(set).length < 120));
+    }
+
+    @Test
+    void copiesOfOneContext_loseNothing_whenTheyWriteAndMergeAtRandom() {
+        ReplicaContext context = PlainTypes.context(1);
+        List<Text> texts = List.of(new Text(context), new Text(context), new Text(context));
+        int written = 0;
+        for (int step = 0; step < 1_000; step++) {
+            Text text = texts.get(random.nextInt(3));
+            int length = 1 + random.nextInt(5);
+            text.append("x".repeat(length));
+            written += length;
+            if (random.nextInt(20) == 0) {
+                text.merge(texts.get(random.nextInt(3)));
+            }
+        }
+        assertEquals(written, texts.stream().reduce(new Text(), Text::merge).length());
     }
 }

@@ -17,6 +17,7 @@ import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -69,6 +70,7 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
         this.isInternal = ObjectNames.isInternal(name);
         this.type = type;
         this.crdt = crdt;
+        Copies.markAsOwned(crdt);
         this.context = context;
         this.clock = context.context();
     }
@@ -215,6 +217,7 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     final void replaceBy(T renewed) {
         crdt.observe(null);
         crdt = renewed;
+        Copies.markAsOwned(renewed);
     }
 
     /** Returns an independent copy in another context, whose clock covers its content. */
