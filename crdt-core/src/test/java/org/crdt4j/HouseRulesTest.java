@@ -30,11 +30,11 @@ final class HouseRulesTest {
 
     /** A package and all below it belong to a floor. A new package gets its place here first. */
     private static final Map<String, Integer> FLOORS = Map.ofEntries(
-            Map.entry("annotation", -1),
-            Map.entry("error", -1),
-            Map.entry("platform", -1),
+            Map.entry("annotation", -2),
+            Map.entry("error", -2),
+            Map.entry("platform", -2),
             Map.entry("internal", 0),
-            Map.entry("serial", 0),
+            Map.entry("serial", -1),
             Map.entry("causality", 1),
             Map.entry("crdt", 2),
             Map.entry("counter", 3),

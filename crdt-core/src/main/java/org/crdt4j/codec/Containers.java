@@ -13,6 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.internal.Collisions;
+import org.crdt4j.internal.ReadOnlyList;
+import org.crdt4j.internal.ReadOnlyMap;
+import org.crdt4j.internal.ReadOnlySet;
 import org.crdt4j.platform.ArrayComparison;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,10 @@ final class Containers {
             entry(Tag.MAP, new Maps()),
             entry(Tag.ABSENT, new Absent()),
             entry(Tag.PRESENT, new Present()));
+
+    private static final List<?> EMPTY_LIST = new ReadOnlyList<>(List.of());
+    private static final Set<?> EMPTY_SET = new ReadOnlySet<>(Set.of());
+    private static final Map<?, ?> EMPTY_MAP = new ReadOnlyMap<>(Map.of());
 
     private Containers() {}
 
@@ -42,13 +49,13 @@ final class Containers {
         public List<?> read(ValueReader in) {
             int size = in.readSize();
             if (size == 0) {
-                return List.of();
+                return EMPTY_LIST;
             }
             List<@Nullable Object> elements = new ArrayList<>(size);
             for (int left = size; left > 0; left--) {
                 elements.add(in.readPart());
             }
-            return Collections.unmodifiableList(elements);
+            return new ReadOnlyList<>(elements);
         }
     }
 
@@ -73,7 +80,7 @@ final class Containers {
         public Set<?> read(ValueReader in) {
             int size = in.readSize();
             if (size <= 1) {
-                return size == 0 ? Set.of() : Collections.singleton(in.readKeyPart());
+                return size == 0 ? EMPTY_SET : new ReadOnlySet<>(Collections.singleton(in.readKeyPart()));
             }
             KeyOrder order = new KeyOrder(in.bytes());
             List<Object> elements = new ArrayList<>(size);
@@ -87,7 +94,7 @@ final class Containers {
             if (set.size() < size) {
                 throw WireInput.corrupt("a set with two equal elements");
             }
-            return Collections.unmodifiableSet(set);
+            return new ReadOnlySet<>(set);
         }
     }
 
@@ -114,7 +121,9 @@ final class Containers {
         public Map<?, ?> read(ValueReader in) {
             int size = in.readSize();
             if (size <= 1) {
-                return size == 0 ? Map.of() : Collections.singletonMap(in.readKeyPart(), in.readPart());
+                return size == 0
+                        ? EMPTY_MAP
+                        : new ReadOnlyMap<>(Collections.singletonMap(in.readKeyPart(), in.readPart()));
             }
             KeyOrder order = new KeyOrder(in.bytes());
             List<Object> keys = new ArrayList<>(size);
@@ -133,7 +142,7 @@ final class Containers {
             if (entries.size() < size) {
                 throw WireInput.corrupt("a map with two equal keys");
             }
-            return Collections.unmodifiableMap(entries);
+            return new ReadOnlyMap<>(entries);
         }
     }
 

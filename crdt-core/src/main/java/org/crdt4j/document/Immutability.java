@@ -40,6 +40,7 @@ final class Immutability {
             "java.util.Collections$Unmodifiable",
             "java.util.Collections$Empty",
             "java.util.Collections$Singleton",
+            "org.crdt4j.internal.ReadOnly",
             "kotlin.collections.Empty",
             "kotlinx.collections.immutable.implementations.");
 

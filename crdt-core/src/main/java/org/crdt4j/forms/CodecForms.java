@@ -26,7 +26,17 @@ public final class CodecForms implements SerialForms {
         }
         List<Object> values = new ArrayList<>();
         byte[] message = Codec.standard().encode(new Whole(values), instance);
+        if (!values.isEmpty()) {
+            Cycles.check(instance, values);
+        }
         return new SerialForm(message, values.toArray());
+    }
+
+    /** Returns the values that the form of an instance leaves to the application's serializer. */
+    static List<Object> valuesOf(Object instance) {
+        List<Object> values = new ArrayList<>();
+        byte[] unused = Codec.standard().encode(new Whole(values), instance);
+        return values;
     }
 
     @Override

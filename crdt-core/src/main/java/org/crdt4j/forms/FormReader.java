@@ -2,7 +2,6 @@
 package org.crdt4j.forms;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,6 +12,9 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.internal.Collisions;
+import org.crdt4j.internal.ReadOnlyList;
+import org.crdt4j.internal.ReadOnlyMap;
+import org.crdt4j.internal.ReadOnlySet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a {@link FormWriter} has written. */
@@ -47,8 +49,8 @@ final class FormReader implements WireInput {
         Object value = switch (kind) {
             case FormWriter.OF_APPLICATION -> ofApplication.next();
             case FormWriter.OPTIONAL -> Optional.ofNullable(readNullable());
-            case FormWriter.LIST -> Collections.unmodifiableList(readAll());
-            case FormWriter.SET -> Collections.unmodifiableSet(new LinkedHashSet<>(readKeys()));
+            case FormWriter.LIST -> new ReadOnlyList<>(readAll());
+            case FormWriter.SET -> new ReadOnlySet<>(new LinkedHashSet<>(readKeys()));
             case FormWriter.MAP -> readMap();
             default -> FormTable.format(kind - FormWriter.FIRST_OF_TABLE).read(this);
         };
@@ -73,7 +75,7 @@ final class FormReader implements WireInput {
     private Object readMap() {
         Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
         readKeys().forEach(key -> map.put(key, readNullable()));
-        return Collections.unmodifiableMap(map);
+        return new ReadOnlyMap<>(map);
     }
 
     @Override

@@ -2,7 +2,10 @@
 package org.crdt4j.forms;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -34,6 +37,9 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.flag.GrowOnlyFlag;
+import org.crdt4j.internal.ReadOnlyList;
+import org.crdt4j.internal.ReadOnlyMap;
+import org.crdt4j.internal.ReadOnlySet;
 import org.crdt4j.log.CausalLog;
 import org.crdt4j.log.LogStore;
 import org.crdt4j.log.Reservations;
@@ -257,7 +263,11 @@ final class FormTable {
                             SequenceOperation.formatOfLists())),
             new Row(SequenceOperation.Remove.class, SequenceOperation.formatOfTexts()),
             new Row(SequenceOperation.Clear.class, SequenceOperation.formatOfTexts()),
-            new Row(OpReplica.class, OpReplica.serialFormat(BuiltinTypes.operationBased())));
+            new Row(OpReplica.class, OpReplica.serialFormat(BuiltinTypes.operationBased())),
+            // The collections in decoded values
+            new Row(ReadOnlyList.class, Formats.<List<Object>>writtenAs(Collections::unmodifiableList)),
+            new Row(ReadOnlySet.class, Formats.<Set<Object>>writtenAs(Collections::unmodifiableSet)),
+            new Row(ReadOnlyMap.class, Formats.<Map<Object, Object>>writtenAs(Collections::unmodifiableMap)));
 
     private static final PerClass<Integer> NUMBERS = new PerClass<>() {
         @Override

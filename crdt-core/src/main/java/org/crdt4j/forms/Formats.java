@@ -52,6 +52,11 @@ final class Formats {
         };
     }
 
+    /** Returns a format that writes an equal value of another class. */
+    static <T> WireFormat<T> writtenAs(Function<T, T> replacement) {
+        return WireFormat.of(WireFormat.<T>value(), replacement, read -> read);
+    }
+
     /** Returns a format for a caller that has checked the class of the value. */
     @SuppressWarnings("unchecked")
     static WireFormat<Object> untyped(WireFormat<?> format) {

@@ -247,7 +247,8 @@ public final class Contents {
         return fields;
     }
 
-    static @Nullable Object valueOf(Field field, Object instance) {
+    /** Returns the value of an accessible field. */
+    public static @Nullable Object valueOf(Field field, Object instance) {
         try {
             return field.get(instance);
         } catch (IllegalAccessException impossible) {

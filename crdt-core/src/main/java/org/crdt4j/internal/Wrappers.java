@@ -5,7 +5,6 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,14 +46,14 @@ final class Wrappers {
             Map<@Nullable Object, @Nullable Object> entries = new LinkedHashMap<>();
             map.forEach((key, value) ->
                     entries.put(InlineClasses.unlessNull(keys, key), InlineClasses.unlessNull(values, value)));
-            return Collections.unmodifiableMap(entries);
+            return new ReadOnlyMap<>(entries);
         }
         if (container instanceof Collection<?> collection) {
             List<@Nullable Object> elements = new ArrayList<>(collection.size());
             collection.forEach(element -> elements.add(InlineClasses.unlessNull(values, element)));
             return container instanceof Set
-                    ? Collections.unmodifiableSet(new LinkedHashSet<>(elements))
-                    : Collections.unmodifiableList(elements);
+                    ? new ReadOnlySet<>(new LinkedHashSet<>(elements))
+                    : new ReadOnlyList<>(elements);
         }
         return container instanceof Optional<?> optional ? optional.map(values) : container;
     }

@@ -20,7 +20,10 @@ public final class CrdtSerializer extends Serializer<Object> {
     /** Creates a serializer. */
     public CrdtSerializer() {}
 
-    /** Registers the classes of this library, with ids from 16,000 to 16,255 that are the same in every release. */
+    /**
+     * Registers the classes of this library, with ids from 16,000 to 16,255 that are the same in every release. A class that the application
+     * has registered keeps its id and its serializer, so call this after your own registrations.
+     */
     public static void register(Kryo kryo) {
         register(kryo, SerialForm.FIRST_KRYO_ID);
     }
@@ -34,9 +37,12 @@ public final class CrdtSerializer extends Serializer<Object> {
     public static void register(Kryo kryo, int firstId) {
         CrdtSerializer serializer = new CrdtSerializer();
         SerialForm.register(
-                firstId,
-                id -> Optional.ofNullable(kryo.getRegistration(id)).map(Registration::getType),
-                (type, id) -> kryo.register(type, serializer, id));
+                firstId, id -> Optional.ofNullable(kryo.getRegistration(id)).map(Registration::getType), (type, id) -> {
+                    Registration existing = kryo.getClassResolver().getRegistration(type);
+                    if (existing == null || existing.getId() < 0) { // Kryo gives a class that it has only met the id -1
+                        kryo.register(type, existing == null ? serializer : existing.getSerializer(), id);
+                    }
+                });
     }
 
     @Override

@@ -19,7 +19,8 @@ import org.crdt4j.serial.VersionedCrdtSerializer;
 /** A serializer of the application. */
 record Host(Function<Object, byte[]> write, Function<byte[], Object> read, UnaryOperator<Object> copy) {
 
-    private static final List<Class<?>> OF_APPLICATION = List.of(Product.class, PlainTypes.Seen.class, ArrayList.class);
+    private static final List<Class<?>> OF_APPLICATION =
+            List.of(Product.class, PlainTypes.Seen.class, ArrayList.class, SerializersTest.Basket.class);
 
     static Host named(String name) {
         boolean isStrict = name.endsWith("registered");

@@ -9,12 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import com.esotericsoftware.kryo.serializers.JavaSerializer;
 import java.io.File;
 import java.io.IOException;
+import java.io.Serializable;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +38,7 @@ import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.sequence.Text;
 import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -164,5 +168,72 @@ class SerializersTest {
         var dots = new AddWinsSet<Dot>();
         dots.add(new Dot(ReplicaId.of(1), 2));
         assertEquals(dots, codec.load(AddWinsSet.<Dot>type(), codec.save(dots)));
+    }
+
+    record Basket(List<String> names, Set<Integer> sizes, Map<String, List<Integer>> parts) implements Serializable {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"java", "kryo", "kryo-registered", "versioned", "versioned-registered"})
+    void loadedValues_passTheSerializer_andStayReadOnly(String name) {
+        Host host = Host.named(name);
+        Codec codec = Codec.builder().register(Basket.class, 100).build();
+        var baskets = new AddWinsSet<Basket>();
+        baskets.add(new Basket(List.of(), Set.of(), Map.of()));
+        baskets.add(new Basket(List.of("a"), Set.of(1), Map.of("k", List.of(1))));
+        baskets.add(new Basket(Arrays.asList("a", null), Set.of(1, 2), Map.of("k", List.of(), "l", List.of(1, 2))));
+        var loaded = codec.load(baskets.crdtType(), codec.save(baskets));
+        assertEquals(baskets, host.read().apply(host.write().apply(loaded)));
+        for (Basket basket : loaded.value()) {
+            Basket read = (Basket) host.read().apply(host.write().apply(basket));
+            assertEquals(basket, host.read().apply(host.write().apply(read)));
+            assertEquals(basket.parts(), host.copy().apply(basket.parts()));
+            assertThrows(UnsupportedOperationException.class, () -> read.names().add("b"));
+            assertThrows(UnsupportedOperationException.class, () -> read.sizes().add(3));
+            assertThrows(UnsupportedOperationException.class, () -> read.parts().clear());
+        }
+    }
+
+    @Test
+    void register_keepsTheRegistrationsOfTheApplication() {
+        Kryo kryo = new Kryo();
+        var own = kryo.register(ReplicaId.class, new JavaSerializer(), 77);
+        CrdtSerializer.register(kryo);
+        assertEquals(own, kryo.getRegistration(ReplicaId.class));
+        assertEquals(16_001, kryo.getRegistration(Dot.class).getId());
+
+        var versioned = new com.esotericsoftware.kryo.kryo5.Kryo();
+        versioned.setRegistrationRequired(false);
+        versioned.register(ReplicaId.class, 77);
+        assertEquals(-1, versioned.getRegistration(Dot.class).getId());
+        VersionedCrdtSerializer.register(versioned);
+        assertEquals(77, versioned.getRegistration(ReplicaId.class).getId());
+        assertEquals(16_001, versioned.getRegistration(Dot.class).getId());
+    }
+
+    static final class Person implements Serializable {
+        private static final long serialVersionUID = 1L;
+
+        final AddWinsSet<Person> friends = new AddWinsSet<>();
+        final ArrayList<Person> relatives = new ArrayList<>();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"java", "kryo", "versioned"})
+    void cycleThroughAnObject_isRefusedWhenItIsWritten(String name) {
+        Host host = Host.named(name);
+        Person ann = new Person();
+        Person bob = new Person();
+        ann.friends.add(bob);
+        bob.relatives.add(bob);
+        Person read = (Person) host.read().apply(host.write().apply(ann));
+        assertTrue(read.friends.contains(
+                read.friends.value().iterator().next().relatives.get(0)));
+
+        bob.relatives.add(ann);
+        assertThrows(IllegalArgumentException.class, () -> host.write().apply(ann.friends));
+        bob.relatives.clear();
+        bob.friends.add(ann);
+        assertThrows(IllegalArgumentException.class, () -> host.write().apply(ann.friends));
+        assertThrows(IllegalArgumentException.class, () -> host.copy().apply(ann.friends));
     }
 }
