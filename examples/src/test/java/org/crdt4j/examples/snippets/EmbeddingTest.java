@@ -53,7 +53,9 @@ final class EmbeddingTest {
     static final ReplicaId THIS_DATABASE = ReplicaId.of(1);
 
     byte[] countVisit(byte[] column) { // between SELECT ... FOR UPDATE and UPDATE
-        PnCounter visits = codec.load(PnCounter.type(), column, THIS_DATABASE);
+        PnCounter visits = column == null // a new row
+                ? new PnCounter(THIS_DATABASE)
+                : codec.load(PnCounter.type(), column, THIS_DATABASE);
         visits.increment();
         return codec.save(visits);
     }
@@ -61,8 +63,8 @@ final class EmbeddingTest {
 
     @Test
     void column_doesNotGrowWithRequests() {
-        byte[] column = codec.save(new PnCounter());
-        for (int request = 0; request < 400; request++) {
+        byte[] column = countVisit(null);
+        for (int request = 1; request < 400; request++) {
             column = countVisit(column);
         }
         assertEquals(400, codec.load(PnCounter.type(), column).value());
