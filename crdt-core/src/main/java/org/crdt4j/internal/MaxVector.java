@@ -8,6 +8,8 @@ import java.util.TreeMap;
 
 /**
  * An immutable sorted map from keys to positive numbers, joined by the maximum of each key. An absent key counts as 0.
+ *
+ * <p>Applications have stored versions field by field with their own Kryo, so this class keeps its name and its fields.
  */
 public final class MaxVector<K extends Comparable<? super K>> {
 

@@ -7,6 +7,7 @@ import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The serializer of objects, states, deltas and operations for the application's Kryo 4 or 5. Kryo finds it by itself.
@@ -43,6 +44,20 @@ public final class CrdtSerializer extends Serializer<Object> {
                         kryo.register(type, existing == null ? serializer : existing.getSerializer(), id);
                     }
                 });
+    }
+
+    /**
+     * Creates a Kryo that reads and writes identities, dots, times, versions, most operations and plain counters field by field, as any Kryo did with
+     * crdt4j 0.5.0. Configure it as you did then. A counter that it reads or copies keeps its identity.
+     */
+    public static Kryo newKryoWithFieldFormat() {
+        return new Kryo() {
+            @Override
+            @SuppressWarnings("rawtypes") // Kryo declares the method so
+            protected @Nullable Serializer getDefaultSerializerForAnnotatedType(Class type) {
+                return FieldFormat.isKeptFor(type) ? null : super.getDefaultSerializerForAnnotatedType(type);
+            }
+        };
     }
 
     @Override

@@ -7,6 +7,7 @@ import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The same as {@link CrdtSerializer}, for the Kryo in the package {@code com.esotericsoftware.kryo.kryo5}.
@@ -40,6 +41,20 @@ public final class VersionedCrdtSerializer extends Serializer<Object> {
                         kryo.register(type, existing == null ? serializer : existing.getSerializer(), id);
                     }
                 });
+    }
+
+    /**
+     * Creates a Kryo that reads and writes identities, dots, times, versions, most operations and plain counters field by field, as any Kryo did with
+     * crdt4j 0.5.0. Configure it as you did then. A counter that it reads or copies keeps its identity.
+     */
+    public static Kryo newKryoWithFieldFormat() {
+        return new Kryo() {
+            @Override
+            @SuppressWarnings("rawtypes") // Kryo declares the method so
+            protected @Nullable Serializer getDefaultSerializerForAnnotatedType(Class type) {
+                return FieldFormat.isKeptFor(type) ? null : super.getDefaultSerializerForAnnotatedType(type);
+            }
+        };
     }
 
     @Override
