@@ -55,7 +55,7 @@ final class Containers {
             for (int left = size; left > 0; left--) {
                 elements.add(in.readPart());
             }
-            return new ReadOnlyList<>(elements);
+            return new ReadOnlyList<@Nullable Object>(elements);
         }
     }
 
@@ -123,7 +123,7 @@ final class Containers {
             if (size <= 1) {
                 return size == 0
                         ? EMPTY_MAP
-                        : new ReadOnlyMap<>(Collections.singletonMap(in.readKeyPart(), in.readPart()));
+                        : new ReadOnlyMap<Object, @Nullable Object>(Collections.singletonMap(in.readKeyPart(), in.readPart()));
             }
             KeyOrder order = new KeyOrder(in.bytes());
             List<Object> keys = new ArrayList<>(size);
@@ -142,7 +142,7 @@ final class Containers {
             if (entries.size() < size) {
                 throw WireInput.corrupt("a map with two equal keys");
             }
-            return new ReadOnlyMap<>(entries);
+            return new ReadOnlyMap<Object, @Nullable Object>(entries);
         }
     }
 

@@ -49,7 +49,7 @@ final class FormReader implements WireInput {
         Object value = switch (kind) {
             case FormWriter.OF_APPLICATION -> ofApplication.next();
             case FormWriter.OPTIONAL -> Optional.ofNullable(readNullable());
-            case FormWriter.LIST -> new ReadOnlyList<>(readAll());
+            case FormWriter.LIST -> new ReadOnlyList<@Nullable Object>(readAll());
             case FormWriter.SET -> new ReadOnlySet<>(new LinkedHashSet<>(readKeys()));
             case FormWriter.MAP -> readMap();
             default -> FormTable.format(kind - FormWriter.FIRST_OF_TABLE).read(this);
@@ -75,7 +75,7 @@ final class FormReader implements WireInput {
     private Object readMap() {
         Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
         readKeys().forEach(key -> map.put(key, readNullable()));
-        return new ReadOnlyMap<>(map);
+        return new ReadOnlyMap<@Nullable Object, @Nullable Object>(map);
     }
 
     @Override

@@ -46,14 +46,14 @@ final class Wrappers {
             Map<@Nullable Object, @Nullable Object> entries = new LinkedHashMap<>();
             map.forEach((key, value) ->
                     entries.put(InlineClasses.unlessNull(keys, key), InlineClasses.unlessNull(values, value)));
-            return new ReadOnlyMap<>(entries);
+            return new ReadOnlyMap<@Nullable Object, @Nullable Object>(entries);
         }
         if (container instanceof Collection<?> collection) {
             List<@Nullable Object> elements = new ArrayList<>(collection.size());
             collection.forEach(element -> elements.add(InlineClasses.unlessNull(values, element)));
             return container instanceof Set
                     ? new ReadOnlySet<>(new LinkedHashSet<>(elements))
-                    : new ReadOnlyList<>(elements);
+                    : new ReadOnlyList<@Nullable Object>(elements);
         }
         return container instanceof Optional<?> optional ? optional.map(values) : container;
     }
