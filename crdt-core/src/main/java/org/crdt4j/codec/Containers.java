@@ -123,7 +123,8 @@ final class Containers {
             if (size <= 1) {
                 return size == 0
                         ? EMPTY_MAP
-                        : new ReadOnlyMap<Object, @Nullable Object>(Collections.singletonMap(in.readKeyPart(), in.readPart()));
+                        : new ReadOnlyMap<Object, @Nullable Object>(
+                                Collections.singletonMap(in.readKeyPart(), in.readPart()));
             }
             KeyOrder order = new KeyOrder(in.bytes());
             List<Object> keys = new ArrayList<>(size);

@@ -19,24 +19,24 @@ import org.crdt4j.serial.VersionedCrdtSerializer;
 /** A serializer of the application. */
 record Host(Function<Object, byte[]> write, Function<byte[], Object> read, UnaryOperator<Object> copy) {
 
-    private static final List<Class<?>> OF_APPLICATION =
-            List.of(Product.class, PlainTypes.Seen.class, ArrayList.class, SerializersTest.Basket.class);
+    private static final List<Class<?>> OF_APPLICATION = List.of(Product.class, PlainTypes.Seen.class, ArrayList.class);
 
-    static Host named(String name) {
+    static Host named(String name, Class<?>... further) {
         boolean isStrict = name.endsWith("registered");
         if (name.equals("java")) {
             return new Host(Host::serialize, Host::deserialize, instance -> deserialize(serialize(instance)));
         }
-        return name.startsWith("kryo") ? kryo(isStrict) : versioned(isStrict);
+        return name.startsWith("kryo") ? kryo(isStrict, further) : versioned(isStrict, further);
     }
 
-    static Host kryo(boolean isStrict) {
+    static Host kryo(boolean isStrict, Class<?>... further) {
         var kryo = new Kryo();
         kryo.setRegistrationRequired(isStrict);
         kryo.setReferences(!isStrict);
         if (isStrict) {
             CrdtSerializer.register(kryo);
             OF_APPLICATION.forEach(kryo::register);
+            List.of(further).forEach(kryo::register);
         }
         return new Host(
                 instance -> {
@@ -48,13 +48,14 @@ record Host(Function<Object, byte[]> write, Function<byte[], Object> read, Unary
                 kryo::copy);
     }
 
-    static Host versioned(boolean isStrict) {
+    static Host versioned(boolean isStrict, Class<?>... further) {
         var kryo = new com.esotericsoftware.kryo.kryo5.Kryo();
         kryo.setRegistrationRequired(isStrict);
         kryo.setReferences(!isStrict);
         if (isStrict) {
             VersionedCrdtSerializer.register(kryo);
             OF_APPLICATION.forEach(kryo::register);
+            List.of(further).forEach(kryo::register);
         }
         return new Host(
                 instance -> {

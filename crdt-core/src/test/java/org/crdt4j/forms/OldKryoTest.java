@@ -30,8 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class OldKryoTest {
 
-    private static final String KEPT = "operation (?!op-grow-only-set).*|saved|version|object (grow-only|pn)-counter"
-            + "|(state|delta) (op-)?((grow-only|pn|bounded)-counter|grow-only-flag|(max|min|stage)-register.*)";
+    private static final String KEPT =
+            "operation (?!op-(grow-only|two-phase)-set).*|saved|version|object (grow-only|pn)-counter"
+                    + "|(state|delta) (op-)?((grow-only|pn|bounded)-counter|grow-only-flag|(max|min|stage)-register.*)";
 
     @TempDir
     static Path folder;

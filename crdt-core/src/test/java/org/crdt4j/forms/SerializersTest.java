@@ -175,7 +175,7 @@ class SerializersTest {
     @ParameterizedTest
     @ValueSource(strings = {"java", "kryo", "kryo-registered", "versioned", "versioned-registered"})
     void loadedValues_passTheSerializer_andStayReadOnly(String name) {
-        Host host = Host.named(name);
+        Host host = Host.named(name, Basket.class);
         Codec codec = Codec.builder().register(Basket.class, 100).build();
         var baskets = new AddWinsSet<Basket>();
         baskets.add(new Basket(List.of(), Set.of(), Map.of()));
