@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OldKryoTest {
 
     private static final String KEPT =
-            "operation (?!op-(grow-only|two-phase)-set).*|saved|version|object (grow-only|pn)-counter"
+            "operation (?!op-(grow-only|two-phase)-set|.*Forget).*|saved|version|object (grow-only|pn)-counter"
                     + "|(state|delta) (op-)?((grow-only|pn|bounded)-counter|grow-only-flag|(max|min|stage)-register.*)";
 
     @TempDir
