@@ -99,7 +99,11 @@ final class OldKryoProgram {
         var replica = new OpReplica<T, O>(type.create(), ReplicaId.of(1), PlainTypes.clock());
         for (var change : subject.changes()) {
             Tagged<O> tagged = replica.update(object -> change.apply(object, 3));
-            all.add(new Stored("operation " + type.name() + " " + tagged.operation().getClass().getSimpleName(), tagged, Tagged.format(type.format())));
+            all.add(new Stored(
+                    "operation " + type.name() + " "
+                            + tagged.operation().getClass().getSimpleName(),
+                    tagged,
+                    Tagged.format(type.format())));
         }
         replica.update(object -> subject.changes().get(0).apply(object, 4));
         all.add(new Stored("saved", replica.save(), Saved.format(type.format())));
