@@ -97,6 +97,11 @@ final class UpdateContext extends RollbackActions implements ReplicaContext {
     }
 
     @Override
+    public void noteKeptBytes(long bytes) {
+        root.noteKeptBytes(bytes);
+    }
+
+    @Override
     public boolean hasForgotten() {
         return root.hasForgotten();
     }
