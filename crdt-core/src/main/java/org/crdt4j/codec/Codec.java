@@ -188,6 +188,10 @@ public final class Codec {
         return classes.declaredChanges();
     }
 
+    ValueClasses classes() {
+        return classes;
+    }
+
     /** {@return whether the application has {@linkplain Builder#ignoreStoredOrder declared} a stored order of a class to be a mistake} */
     @InternalApi
     public boolean ignoresStoredOrder(int id, List<String> names) {

@@ -62,7 +62,7 @@ final class NamedHistories implements Registrations {
             String first = place.part().first();
             firstNames.add(firstNames.contains(first) ? first + "#" + (firstNames.size() + 1) : first);
         }
-        NamedHistory history = new NamedHistory(new HashMap<>(), new HashMap<>(), new HashMap<>());
+        NamedHistory history = new NamedHistory(new HashMap<>(), new HashMap<>());
         for (int index = 0; index < places.size(); index++) {
             ClassHistory.Part part = places.get(index).part();
             List<String> names = Stream.concat(
@@ -71,7 +71,6 @@ final class NamedHistories implements Registrations {
                     .distinct()
                     .toList();
             if (part.fate() != ClassHistory.Fate.PRESENT) {
-                names.forEach(name -> history.standIns().put(name, part.standIn()));
                 continue;
             }
             history.names().put(part.name(), names);
@@ -101,6 +100,6 @@ final class NamedHistories implements Registrations {
                 add.accept(renamed.name(), renamed);
             }
         }
-        return new NamedHistory(names, Map.of(), Map.of());
+        return new NamedHistory(names, Map.of());
     }
 }

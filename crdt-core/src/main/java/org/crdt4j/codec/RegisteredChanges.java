@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.Registrations;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +21,21 @@ final class RegisteredChanges implements DeclaredChanges {
     private final Map<Class<?>, KnownClass> byClass;
     private final Remainders remainders;
     private final Registrations registrations;
+    private final ForeignReader foreign;
 
     /* found on first use, as the classes are registered after this is created */
     private volatile @Nullable Map<String, List<Class<?>>> byNewName;
 
-    RegisteredChanges(Map<Class<?>, KnownClass> byClass, Remainders remainders) {
+    RegisteredChanges(Map<Class<?>, KnownClass> byClass, Remainders remainders, ForeignReader foreign) {
+        this.foreign = foreign;
         this.byClass = byClass;
         this.remainders = remainders;
         this.registrations = new NamedHistories(byClass, this::isRegistered);
+    }
+
+    @Override
+    public Optional<Object> contentOf(UnknownValue value) {
+        return foreign.open(value);
     }
 
     @Override

@@ -43,7 +43,7 @@ final class ValueClasses {
     private final InstanceNotes<List<RecordPlace.OtherForm>> otherForms = new InstanceNotes<>();
     private final Set<Map.Entry<Integer, List<String>>> ignoredOrders;
     private final @Nullable IntConsumer onRead;
-    private final DeclaredChanges declaredChanges = new RegisteredChanges(byClass, remainders);
+    private final DeclaredChanges declaredChanges = declaredChanges(Limits.defaults(), Map.of());
     private final Predicate<Class<?>> isRegistered = declaredChanges::isRegistered;
 
     /* the reasons for unknown values that have been logged */
@@ -124,6 +124,15 @@ final class ValueClasses {
 
     DeclaredChanges declaredChanges() {
         return declaredChanges;
+    }
+
+    /** Returns declarations that also read the records which other versions have described. */
+    DeclaredChanges declaredChanges(Limits limits, Map<Integer, List<ClassLayout>> described) {
+        return new RegisteredChanges(byClass, remainders, new ForeignReader(this, limits, described));
+    }
+
+    boolean hasId(int id) {
+        return byId.containsKey(id);
     }
 
     /** Logs once why a value in a document cannot be read. Returns an equal text that all values with this reason share. */
@@ -294,7 +303,19 @@ final class ValueClasses {
 
         @Override
         public Object read(ValueReader in) {
-            KnownClass known = known(in.bytes().readCount(), Tag.kindOf(tag), in);
+            long id = in.bytes().readCount();
+            ForeignReader foreign = in.foreign();
+            if (foreign == null || id > Integer.MAX_VALUE) {
+                return readRegistered(id, in);
+            }
+            /* The constructor of a registered class must not get a foreign value. */
+            return hasId((int) id)
+                    ? in.withForeign(null, () -> readRegistered(id, in))
+                    : foreign.read(tag, (int) id, in);
+        }
+
+        private Object readRegistered(long id, ValueReader in) {
+            KnownClass known = known(id, Tag.kindOf(tag), in);
             if (tag == Tag.OBJECT && known instanceof RecordClass record && record.formerly() != null) {
                 return record.formerly().read(in);
             }

@@ -15,6 +15,7 @@ final class ValueReader {
 
     private final ByteReader bytes;
     private final ValueClasses classes;
+    private @Nullable ForeignReader foreign;
     private int depth;
     private boolean key;
     private boolean exact;
@@ -112,6 +113,23 @@ final class ValueReader {
             return part.get();
         } finally {
             keepsUnknown = outer;
+        }
+    }
+
+    /** Returns the reader of unregistered classes, or null if they are refused. */
+    @Nullable
+    ForeignReader foreign() {
+        return foreign;
+    }
+
+    /** Reads a part with another reader of unregistered classes. */
+    Object withForeign(@Nullable ForeignReader reader, Supplier<Object> part) {
+        ForeignReader outer = foreign;
+        foreign = reader;
+        try {
+            return part.get();
+        } finally {
+            foreign = outer;
         }
     }
 

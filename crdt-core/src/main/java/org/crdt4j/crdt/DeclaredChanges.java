@@ -3,6 +3,7 @@ package org.crdt4j.crdt;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.internal.Registrations;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,11 @@ public interface DeclaredChanges {
     @SuppressWarnings("exports") // only this library calls it
     default Registrations registrations() {
         return type -> false;
+    }
+
+    /** Returns a value whose classes only its writer has registered, in a form that the conversion of a sealed type reads. */
+    default Optional<Object> contentOf(UnknownValue value) {
+        return Optional.empty();
     }
 
     /** Returns the registered enums, records and plain classes that are a type or extend it, in the order of their ids. */

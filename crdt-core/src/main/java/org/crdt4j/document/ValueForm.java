@@ -23,6 +23,7 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.CollectionConverter;
 import org.crdt4j.internal.Conversion;
 import org.crdt4j.internal.Conversions;
+import org.crdt4j.internal.ForeignValue;
 import org.crdt4j.internal.Shrinking;
 import org.crdt4j.internal.StorableTypes;
 import org.crdt4j.platform.Exact;
@@ -168,11 +169,31 @@ record ValueForm(
 
     /* returns an empty result if the value is or contains a constant or a class that this version does not have */
     Optional<Object> shown(Object stored, String where) {
-        if (conversion == null || stored instanceof UnknownValue) {
+        if (stored instanceof UnknownValue unknown && isConverted()) {
+            return shownByNames(unknown, where).or(() -> checked(stored, where));
+        }
+        if (conversion == null) {
             return checked(stored, where);
         }
         return converted(stored)
                 .flatMap(value -> value instanceof InvalidValue ? Optional.of(value) : checked(value, where));
+    }
+
+    /* An invalid value would be written back in the form that was read, so it stays unknown. */
+    private Optional<Object> shownByNames(UnknownValue unknown, String where) {
+        try {
+            return changes.contentOf(unknown)
+                    .flatMap(content -> shown(content, where))
+                    .filter(value -> !ForeignValue.isIn(value) && !hasInvalid(value));
+        } catch (IncompatibleTypeException otherClass) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean hasInvalid(@Nullable Object value) {
+        return value instanceof Collection<?> parts
+                ? parts.stream().anyMatch(ValueForm::hasInvalid)
+                : value instanceof InvalidValue;
     }
 
     private Optional<Object> converted(Object stored) {

@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A record is a map from the names of its components to their values, and an enum constant is its name. A case of a sealed type is a map
  * with one entry, from the name of its class to its form; a case without components is only that name.
  *
- * <p>A registered class keeps its registered form, unless its history declares a change. Declaring one needs a registration, which the
- * earlier version of the application lacks, so such a class is still stored by name. A renamed component is written under all its names,
- * since release 0.5.0 looks only for the present one.
+ * <p>A registered class is written in its registered form, and reads the named form through its history. A version that has not registered
+ * the class reads the registered form as a {@link ForeignValue}.
  */
 final class NamedForms {
 
@@ -76,10 +75,6 @@ final class NamedForms {
                 .toList();
     }
 
-    private static boolean keepsRegisteredForm(Class<?> type, Registrations classes) {
-        return classes.isRegistered(type) && classes.historyOf(type) == null;
-    }
-
     private static NamedHistory historyOf(Class<?> type, Registrations classes) {
         return Objects.requireNonNullElse(classes.historyOf(type), NamedHistory.UNCHANGED);
     }
@@ -114,9 +109,7 @@ final class NamedForms {
         public Object stored(Object value, Registrations classes) {
             Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
             String name = SealedTypes.nameOf(type);
-            boolean isNumbered =
-                    keepsRegisteredForm(type, classes) || (classes.isRegistered(type) && isRegisteredAsAWhole(classes));
-            List<Case> cases = isNumbered ? List.of() : named(name);
+            List<Case> cases = classes.isRegistered(type) ? List.of() : named(name);
             if (cases.size() != 1 || cases.get(0).type != type) {
                 return value; // the codec has it, or refuses it
             }
@@ -124,16 +117,12 @@ final class NamedForms {
             return content.equals(Map.of()) ? name : Map.of(name, content);
         }
 
-        /* Releases up to 0.4.0, and Java on Android, read no names, so their applications register every case, also the unchanged ones. */
-        private boolean isRegisteredAsAWhole(Registrations classes) {
-            Set<Class<?>> all = SealedTypes.casesOf(declared).keySet();
-            return all.stream().allMatch(classes::isRegistered)
-                    && all.stream().anyMatch(type -> classes.historyOf(type) == null);
-        }
-
         @Override
         public Object shown(Object stored, Registrations classes) {
             Class<?> type = GenericType.classOf(declared);
+            if (stored instanceof ForeignValue.Components record) {
+                return shown(record.className(), record, classes);
+            }
             if (stored instanceof String name) {
                 return shown(name, Map.of(), classes);
             }
@@ -176,13 +165,11 @@ final class NamedForms {
 
         @Override
         public Object stored(Object value, Registrations classes) {
-            if (!type.isInstance(value) || keepsRegisteredForm(type, classes)) {
+            if (!type.isInstance(value) || classes.isRegistered(type)) {
                 return value;
             }
             List<RecordPart> parts = RecordType.of(type).parts();
-            NamedHistory history = historyOf(type, classes);
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            history.standIns().forEach((name, standIn) -> fields.put(name, storedStandIn(standIn, classes)));
             for (int index = 0; index < parts.size(); index++) {
                 RecordPart part = parts.get(index);
                 Object held = part.valueIn(value);
@@ -190,8 +177,9 @@ final class NamedForms {
                         ? optional.orElse(null)
                         : held;
                 try {
-                    Object field = content == null ? null : component(index).stored(content, classes);
-                    history.namesOf(part.name()).forEach(name -> fields.put(name, field));
+                    fields.put(
+                            part.name(),
+                            content == null ? null : component(index).stored(content, classes));
                 } catch (IllegalArgumentException refusal) {
                     throw StorableTypes.refusal(type.getName() + "." + part.name(), refusal);
                 }
@@ -199,20 +187,10 @@ final class NamedForms {
             return Collections.unmodifiableMap(fields);
         }
 
-        /* The type of a removed component is not known. The class of its stand-in may be registered only for the sake of the history. */
-        private static @Nullable Object storedStandIn(@Nullable Object standIn, Registrations classes) {
-            Object content = standIn instanceof Optional<?> optional ? optional.orElse(null) : standIn;
-            if (content instanceof Enum<?> constant) {
-                return historyOf(constant.getDeclaringClass(), classes)
-                        .namesOf(constant.name())
-                        .get(0);
-            }
-            return content;
-        }
-
         @Override
         public Object shown(Object stored, Registrations classes) {
-            if (type.isInstance(stored) || !(stored instanceof Map<?, ?> fields)) {
+            Object named = stored instanceof ForeignValue.Components record ? record.byName() : stored;
+            if (type.isInstance(stored) || !(named instanceof Map<?, ?> fields)) {
                 return stored;
             }
             RecordType description = RecordType.of(type);
@@ -233,7 +211,7 @@ final class NamedForms {
                 Object value = field == null
                         ? Wrappers.zeroOf(part.type())
                         : component(index).shown(field, classes);
-                if (value == null && part.excludesNull() && !defaults.get(index)) {
+                if (ForeignValue.isIn(value) || (value == null && part.excludesNull() && !defaults.get(index))) {
                     throw new Unknown(type);
                 }
                 values.add(part.type() == Optional.class ? Optional.ofNullable(value) : value);
@@ -257,8 +235,8 @@ final class NamedForms {
             if (problem != null) {
                 throw new IllegalArgumentException(problem);
             }
-            return type.isEnum() && value instanceof Enum<?> constant && !keepsRegisteredForm(type, classes)
-                    ? historyOf(type, classes).namesOf(constant.name()).get(0)
+            return type.isEnum() && value instanceof Enum<?> constant && !classes.isRegistered(type)
+                    ? constant.name()
                     : value;
         }
 
@@ -275,9 +253,10 @@ final class NamedForms {
         private Object converted(Object stored, Registrations classes) {
             if (type.isEnum()) {
                 NamedHistory history = historyOf(type, classes);
+                Object name = stored instanceof ForeignValue.Constant foreign ? foreign.name() : stored;
                 return Arrays.stream(Shrinking.constantsOf(type))
                         .filter(constant ->
-                                history.namesOf(((Enum<?>) constant).name()).contains(stored))
+                                history.namesOf(((Enum<?>) constant).name()).contains(name))
                         .findAny()
                         .orElse(stored);
             }

@@ -10,14 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param names the stored names of the present components or constants, beginning with the first one; a missing entry stands for its own name
  * @param defaults the values of added components in older data, by their present names
- * @param standIns the values that older versions read for removed components, by their stored names
  */
-public record NamedHistory(
-        Map<String, List<String>> names,
-        Map<String, @Nullable Object> defaults,
-        Map<String, @Nullable Object> standIns) {
+public record NamedHistory(Map<String, List<String>> names, Map<String, @Nullable Object> defaults) {
 
-    static final NamedHistory UNCHANGED = new NamedHistory(Map.of(), Map.of(), Map.of());
+    static final NamedHistory UNCHANGED = new NamedHistory(Map.of(), Map.of());
 
     List<String> namesOf(String present) {
         List<String> declared = names.get(present);

@@ -236,7 +236,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
             reconciliation = new Reconciliation(
                     state, replies, updates, unreadable.types()::find, lookup, explanations(), replicaLock.calls);
-            introductions = new Introductions(name, state.identity(), state.received(), state.counters(), replies);
+            introductions = new Introductions(
+                    name, state.identity(), state.received(), state.counters(), replies, journal::keepClasses);
             synchronizer = new Synchronizer(
                     state,
                     replies,
@@ -556,7 +557,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         VersionVector before = version();
         List<Refusal> refusals = export.passTo(messages -> {
             List<Incoming> opened = decoder().decodeAll(messages);
-            return importing(() -> protocol().reception.receiveAll(opened));
+            return importing(() -> {
+                journal.keepClasses(export.classes().all());
+                return protocol().reception.receiveAll(opened);
+            });
         });
         imported(before);
         return refusals;

@@ -22,6 +22,7 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
@@ -63,6 +64,7 @@ public final class ReplicaBuilder {
 
     /* 0 if it is not set */
     private long forgetAfterMillis;
+    private @Nullable ForeignClasses sharedClasses;
 
     final List<Consumer<? super LateChange>> lateChangeListeners = new ArrayList<>(0);
     Role role = Role.INDEPENDENT;
@@ -337,7 +339,14 @@ public final class ReplicaBuilder {
 
     ReplicaSettings settings() {
         HybridClock clock = new HybridClock(time, maxSkew, HybridTimestamp.ZERO);
-        return new ReplicaSettings(codec, clock, ticker, rules, batchLimits, clusterSecret);
+        return new ReplicaSettings(
+                codec,
+                clock,
+                ticker,
+                rules,
+                batchLimits,
+                clusterSecret,
+                sharedClasses != null ? sharedClasses : new ForeignClasses());
     }
 
     Callbacks callbacks(BooleanSupplier isDurable) {
@@ -377,6 +386,11 @@ public final class ReplicaBuilder {
         @Override
         public void setRole(Role newRole) {
             role = newRole;
+        }
+
+        @Override
+        public void setForeignClasses(ForeignClasses classes) {
+            sharedClasses = classes;
         }
 
         @Override

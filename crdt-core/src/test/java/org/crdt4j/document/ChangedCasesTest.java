@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.EnumHistory;
+import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
@@ -96,7 +97,9 @@ class ChangedCasesTest {
     void bothVersionsReadEachOther() {
         check(Codec.builder(), oldOrder(Old.Speed.FAST, 2), histories(), newOrder(New.Speed.EXPRESS));
         check(Codec.builder(), oldOrder(Old.Speed.NIGHT, 2), histories(), newOrder(New.Speed.SLOW));
-        check(histories(), newOrder(New.Speed.EXPRESS), Codec.builder(), oldOrder(Old.Speed.FAST, -1));
+        Replica older = Replica.builder("older").open();
+        send(writing(histories(), newOrder(New.Speed.EXPRESS)), older);
+        assertEquals(oldOrder(Old.Speed.FAST, -1), older.document("order").read(Old.Order.class));
     }
 
     @Test
@@ -109,26 +112,100 @@ class ChangedCasesTest {
         check(histories(), newOrder(New.Speed.EXPRESS), first.get(), oldOrder(Old.Speed.FAST, -1));
     }
 
-    @Test
-    void aTypeWhoseCasesAreAllRegistered_keepsItsRegisteredForm() {
-        Replica replica = Replica.builder("phone")
-                .codec(histories().register(New.Pickup.class, 103).build())
-                .open();
-        New.Order order = newOrder(New.Speed.SLOW);
-        replica.document("order").write(order);
-        assertEquals(
-                Optional.of(order.delivery()),
-                replica.document("order")
-                        .read((Document document) -> document.at("delivery").value()));
+    private static Replica writing(Codec.Builder codec, Record order) {
+        Replica writer = Replica.builder("writer").codec(codec.build()).open();
+        writer.document("order").write(order);
+        return writer;
     }
 
-    /* Release 0.5.0 reads a case by the present names, as a codec without the history does. */
+    private static void send(Replica from, Replica to) {
+        from.checkedDeltasSince(to.version()).forEach(to::receive);
+    }
+
     @Test
-    void aReaderThatIgnoresTheHistory_findsARenamedComponent() {
-        Supplier<Codec.Builder> renaming = () -> Codec.builder()
-                .register(New.Site.class, 102, ClassHistory.start("town").renamed("town", "city"));
+    void aRegisteredCase_isItselfInPaths() {
         New.Order order = newOrder(New.Speed.SLOW);
-        check(renaming.get(), order, Codec.builder(), order);
-        check(Codec.builder(), order, renaming.get(), order);
+        var handle = writing(histories(), order).document("order");
+        assertEquals(
+                Optional.of(order.delivery()),
+                handle.read((Document document) -> document.at("delivery").value()));
+        handle.update(document -> document.at("offered").remove(order.delivery()));
+        assertEquals(Set.of(new New.Pickup()), handle.read(New.Order.class).offered());
+    }
+
+    @Test
+    void onlyTheClassesInsideACaseMayBeRegistered() {
+        Codec.Builder inner = Codec.builder().register(Old.Speed.class, 101).register(Old.Site.class, 102);
+        Old.Order order = oldOrder(Old.Speed.FAST, 2);
+        Replica older = Replica.builder("older").open();
+        send(writing(inner, order), older);
+        assertEquals(order, older.document("order").read(Old.Order.class));
+    }
+
+    @Test
+    void theFirstVersion_removesACaseOfTheSecond() {
+        Replica newer = writing(histories(), newOrder(New.Speed.SLOW));
+        Replica older = Replica.builder("older").open();
+        send(newer, older);
+        older.document("order").update(Old.Order.class, order -> new Old.Order(order.delivery(), Set.of()));
+        send(older, newer);
+        assertEquals(
+                new New.Order(newOrder(New.Speed.SLOW).delivery(), Set.of()),
+                newer.document("order").read(New.Order.class));
+    }
+
+    @Test
+    void aCaseWithoutDescription_appearsWhenThatArrives() {
+        Replica newer = writing(histories(), newOrder(New.Speed.SLOW));
+        Replica older = Replica.builder("older").open();
+        var handle = older.document("order");
+        newer.deltasSince(older.version()).forEach(older::receive);
+        assertEquals(Set.of(new Old.Pickup()), handle.read(Old.Order.class).offered());
+        newer.register("other").assign("value");
+        send(newer, older);
+        assertEquals(oldOrder(Old.Speed.SLOW, -1), handle.read(Old.Order.class));
+    }
+
+    @Test
+    void aDefaultThatOnlyTheWriterKnows_isNotReplacedByZero() {
+        Codec.Builder adding = Codec.builder()
+                .register(
+                        Old.Parcel.class,
+                        100,
+                        ClassHistory.start("receiver", "speed", "site").added("floor", 2))
+                .register(Old.Speed.class, 101)
+                .register(Old.Site.class, 102);
+        Replica older = Replica.builder("older").open();
+        send(writing(adding, oldOrder(Old.Speed.SLOW, 2)), older);
+        assertEquals(
+                Set.of(new Old.Pickup()),
+                older.document("order").read(Old.Order.class).offered());
+    }
+
+    @Test
+    void theFirstVersion_readsTheCaseAfterARestart() {
+        InMemoryStorage storage = new InMemoryStorage();
+        try (Replica older = Replica.builder("older").storage(storage).open()) {
+            send(writing(histories(), newOrder(New.Speed.EXPRESS)), older);
+        }
+        assertFirstVersionReads(storage);
+    }
+
+    @Test
+    void theFirstVersion_readsTheCaseAfterARollback() {
+        InMemoryStorage storage = new InMemoryStorage();
+        try (Replica newer = Replica.builder("older")
+                .codec(histories().build())
+                .storage(storage)
+                .open()) {
+            newer.document("order").write(newOrder(New.Speed.EXPRESS));
+        }
+        assertFirstVersionReads(storage);
+    }
+
+    private static void assertFirstVersionReads(InMemoryStorage storage) {
+        try (Replica older = Replica.builder("older").storage(storage).open()) {
+            assertEquals(oldOrder(Old.Speed.FAST, -1), older.document("order").read(Old.Order.class));
+        }
     }
 }

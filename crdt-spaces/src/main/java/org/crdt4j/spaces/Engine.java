@@ -182,6 +182,9 @@ final class Engine {
         public void signalled(String space, byte[] data) {
             if (space.equals(Secrets.SPACE)) {
                 host.classes().doubt();
+                if (!settings.isClient()) { // the records of this server may need the description too
+                    threads.timer.execute(host.classes()::current);
+                }
             }
             rights.signalled(space, data);
             host.signals().signalled(space, data);

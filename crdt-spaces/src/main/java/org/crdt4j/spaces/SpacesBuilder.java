@@ -15,6 +15,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Replica;
@@ -355,6 +356,7 @@ public final class SpacesBuilder {
                 List.copyOf(takenOverPrefixes),
                 history,
                 codec,
+                new ForeignClasses(),
                 new CopyOnWriteArrayList<>(configurations));
     }
 }

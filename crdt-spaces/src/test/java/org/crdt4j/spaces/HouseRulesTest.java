@@ -133,6 +133,7 @@ final class HouseRulesTest {
             "codec.ClassConflict",
             "codec.ClassLayout",
             "codec.ClassLayouts",
+            "codec.ForeignClasses",
             "document.Document.hiddenParts",
             "document.Document.readUnlessAbsent",
             "document.Policy",

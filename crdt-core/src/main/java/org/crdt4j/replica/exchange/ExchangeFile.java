@@ -32,6 +32,7 @@ import org.crdt4j.platform.Crc32c;
 import org.crdt4j.platform.InputStreams;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
+import org.crdt4j.replica.message.ClassesRow;
 
 /**
  * The file format of exported messages: the text CRDT4JX and the format number, each message after its length, -1, and a CRC32C of all

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.parts.Role;
 
@@ -42,6 +43,11 @@ public final class HostSettings {
     public static ReplicaBuilder withIdentities(ReplicaBuilder settings, Supplier<ReplicaId> identities) {
         settings.parts().setIdentities(identities);
         return settings;
+    }
+
+    /** Lets the replicas of a builder share the descriptions of classes that their host keeps. */
+    public static void share(ReplicaBuilder settings, ForeignClasses classes) {
+        settings.parts().setForeignClasses(classes);
     }
 
     /** Returns the wall clock of some settings. */

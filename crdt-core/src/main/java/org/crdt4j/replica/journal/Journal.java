@@ -6,10 +6,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayout;
+import org.crdt4j.codec.ClassLayouts;
+import org.crdt4j.codec.Limits;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.SnapshotWriter;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.large.Assemblies;
+import org.crdt4j.replica.message.ClassesRow;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.Opening;
@@ -128,6 +132,28 @@ public final class Journal implements Upkeep {
         return failure;
     }
 
+    /** Keeps the descriptions of another version's classes, with which this replica reads the sealed cases that it has not registered. */
+    public void keepClasses(List<ClassLayout> described) {
+        List<ClassLayout> others =
+                new ClassLayouts(described).without(state.codec().layouts()).all();
+        if (!others.isEmpty()) {
+            appendClasses(state.foreignClasses().add(others));
+        }
+    }
+
+    void appendClasses(List<ClassLayout> layouts) {
+        recordsOf(layouts).forEach(record -> append(() -> record));
+    }
+
+    /* A record beyond the limits would keep the storage from opening. */
+    private List<byte[]> recordsOf(List<ClassLayout> layouts) {
+        Limits limits = state.codec().limits();
+        return layouts.stream()
+                .map(ClassesRow::messageOf)
+                .filter(record -> record.length <= Math.min(limits.maxMessageBytes(), limits.maxValueBytes()))
+                .toList();
+    }
+
     FieldOrders fieldOrders() {
         if (fieldOrders == null) {
             fieldOrders = new FieldOrders();
@@ -162,6 +188,9 @@ public final class Journal implements Upkeep {
     private Checkpoint begin() {
         Checkpoint begun = new Checkpoint(state, assemblies);
         fieldOrders().records(state.codec()).forEach(begun::add);
+        if (!keepsNothing) {
+            recordsOf(state.foreignClasses().all()).forEach(begun::add);
+        }
         List<Opening> openings = state.openings().all();
         for (int from = 0; from < openings.size(); from += OPENINGS_PER_RECORD) {
             begun.add(record(openings.subList(from, Math.min(openings.size(), from + OPENINGS_PER_RECORD))));

@@ -8,8 +8,11 @@ import java.util.function.Supplier;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayout;
+import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
@@ -21,6 +24,7 @@ import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.large.WholeRow;
 import org.crdt4j.replica.message.AtomicEvents;
+import org.crdt4j.replica.message.ClassesRow;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -201,10 +205,14 @@ public final class Recovery {
         boolean mine = stored.isPresent() && before.equals(state.id());
         List<byte[]> newClasses =
                 journal.keepsNothing() ? List.of() : journal.fieldOrders().adopt(state.codec());
+        List<ClassLayout> described = journal.keepsNothing()
+                ? List.of()
+                : state.foreignClasses().add(ForeignClasses.forEarlierVersions(state.codec()));
         if (mine) {
             state.identity().reopen();
             journal.append(() -> state.codec().encode(MessageFormat.INSTANCE, state.mark()));
             newClasses.forEach(record -> journal.append(() -> record));
+            journal.appendClasses(described);
         } else {
             journal.writeSnapshot();
         }
@@ -290,7 +298,10 @@ public final class Recovery {
 
     private void restoreRecord(byte[] record, boolean mine, FieldOrders fieldOrders) {
         Message message = state.codec().decode(MessageFormat.INSTANCE, record);
-        if (message instanceof Message.Mark mark) {
+        ClassLayouts described = ClassesRow.layoutsIn(message);
+        if (described != null) {
+            state.foreignClasses().add(described.all());
+        } else if (message instanceof Message.Mark mark) {
             if (mine && mark.lastEvent() != state.identity().lastEvent()) {
                 throw WireInput.corrupt("own event " + mark.lastEvent() + " was made, the last one here is "
                         + state.identity().lastEvent());

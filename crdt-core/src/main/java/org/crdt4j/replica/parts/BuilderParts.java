@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.ForeignClasses;
 
 /** The settings of a builder that the API does not offer. */
 public interface BuilderParts {
@@ -22,6 +23,8 @@ public interface BuilderParts {
     long forgetAfterMillis();
 
     void setRole(Role role);
+
+    void setForeignClasses(ForeignClasses classes);
 
     void setIdentities(Supplier<ReplicaId> identities);
 

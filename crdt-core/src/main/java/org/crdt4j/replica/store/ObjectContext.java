@@ -100,7 +100,7 @@ public class ObjectContext implements ReplicaContext, Tentative {
 
     @Override
     public DeclaredChanges declaredChanges() {
-        return state.codec().declaredChanges();
+        return state.foreignClasses().appliedTo(state.codec());
     }
 
     @Override

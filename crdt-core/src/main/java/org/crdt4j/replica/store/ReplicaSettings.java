@@ -4,6 +4,7 @@ package org.crdt4j.replica.store;
 import java.util.function.LongSupplier;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.replica.message.BatchLimits;
 
 /**
@@ -15,9 +16,16 @@ import org.crdt4j.replica.message.BatchLimits;
  * @param rules the decisions of the protocol, which tests replace
  * @param batchLimits the sizes of answers and buffers
  * @param secret the key of the fingerprints
+ * @param foreignClasses collects the descriptions of other versions; the replicas of a host share it
  */
 public record ReplicaSettings(
-        Codec codec, HybridClock clock, LongSupplier ticker, SyncRules rules, BatchLimits batchLimits, long secret) {
+        Codec codec,
+        HybridClock clock,
+        LongSupplier ticker,
+        SyncRules rules,
+        BatchLimits batchLimits,
+        long secret,
+        ForeignClasses foreignClasses) {
 
     public long monotonicNanos() {
         return ticker.getAsLong();

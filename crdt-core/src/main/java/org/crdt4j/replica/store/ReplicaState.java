@@ -9,6 +9,7 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.message.Message;
@@ -105,6 +106,10 @@ public final class ReplicaState {
 
     public Codec codec() {
         return settings.codec();
+    }
+
+    public ForeignClasses foreignClasses() {
+        return settings.foreignClasses();
     }
 
     public Milestones milestones() {

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
@@ -49,6 +51,7 @@ public final class Introductions {
     private final Received received;
     private final ReplicaCounters counters;
     private final Replies replies;
+    private final Consumer<List<ClassLayout>> onClasses;
     private final Profile own;
     private final Known same;
     private final Map<Long, Known> profiles = new BoundedMap<>(MAX_PROFILES);
@@ -61,7 +64,13 @@ public final class Introductions {
     private boolean hasMetKnownPeer;
 
     public Introductions(
-            String name, LocalIdentity identity, Received received, ReplicaCounters counters, Replies replies) {
+            String name,
+            LocalIdentity identity,
+            Received received,
+            ReplicaCounters counters,
+            Replies replies,
+            Consumer<List<ClassLayout>> onClasses) {
+        this.onClasses = onClasses;
         this.name = name;
         this.identity = identity;
         this.received = received;
@@ -115,6 +124,9 @@ public final class Introductions {
         Known known = find(profile.tag());
         if (known == null) {
             known = new Known(profile.capabilities(), conflictsWith(profile));
+            if (known.conflicts.isEmpty()) {
+                onClasses.accept(profile.classes());
+            }
             profiles.put(profile.tag(), known);
             for (Refusal conflict : known.conflicts) {
                 LOGGER.log(Level.ERROR, "{0}: {1}", name, conflict.reason().getMessage());

@@ -16,6 +16,7 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.set.AddWinsSet;
@@ -31,7 +32,8 @@ class InternalSetTest {
                     () -> 0,
                     new SyncRules(),
                     BatchLimits.STANDARD,
-                    0));
+                    0,
+                    new ForeignClasses()));
     private final List<String> parsed = new ArrayList<>();
     private final InternalSet<Long> numbers = new InternalSet<>(state.objects(), "\u0000numbers", text -> {
         parsed.add(text);

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.house.Scale;
@@ -30,8 +31,8 @@ class ObjectStoreTest {
     private static final int COLLIDING_BITS = 7;
     private static final HybridClock CLOCK = new HybridClock(() -> Instant.EPOCH);
     private static final ReplicaContext CONTEXT = ReplicaContext.of(ReplicaId.of(9), CLOCK);
-    private static final ReplicaSettings SETTINGS =
-            new ReplicaSettings(Codec.standard(), CLOCK, () -> 0, new SyncRules(), BatchLimits.STANDARD, 0);
+    private static final ReplicaSettings SETTINGS = new ReplicaSettings(
+            Codec.standard(), CLOCK, () -> 0, new SyncRules(), BatchLimits.STANDARD, 0, new ForeignClasses());
 
     private ObjectStore objects = new ObjectStore(SETTINGS, () -> CONTEXT, new ChangeIndex());
     private final TreeMap<String, ObjectEntry<?, ?, ?>> tree = new TreeMap<>();

@@ -130,6 +130,7 @@ public final class StoredClasses {
             byte[] bytes = store.mark(Secrets.SPACE, MARK);
             ClassLayouts before = bytes == null ? ClassLayouts.NONE : ClassLayouts.parse(bytes);
             ClassLayouts after = change.apply(before);
+            settings.foreignClasses().add(after.all());
             if (after.equals(before)) {
                 return after;
             } else if (store.mark(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
@@ -31,6 +32,7 @@ public record Settings(
         List<String> takenOverPrefixes,
         @Nullable Duration history,
         Codec codec,
+        ForeignClasses foreignClasses,
         List<Consumer<ReplicaBuilder>> configurations) {
 
     /* by default, each replica would create a generator */
@@ -45,6 +47,7 @@ public record Settings(
     public ReplicaBuilder replica(String space, int recentEventBytes) {
         ReplicaBuilder builder = HostSettings.withIdentities(
                 Replica.builder(PrintableText.escape(space)).codec(codec), Settings::newIdentity);
+        HostSettings.share(builder, foreignClasses);
         builder.recentEventBytes(recentEventBytes);
         configurations.forEach(each -> each.accept(builder));
         return HostSettings.hosted(isClient ? HostSettings.ofClient(builder) : builder)

@@ -45,6 +45,12 @@ final class ConflictingClassesTest {
 
     record Swapped(String to, String from) {}
 
+    sealed interface Fare {}
+
+    record Reduced(String reason) implements Fare {}
+
+    record Ticket(Fare fare) {}
+
     private final Devices devices = new Devices();
     private final Store database = new MemoryStore();
     private final Store file = new MemoryStore();
@@ -126,6 +132,18 @@ final class ConflictingClassesTest {
                 server.space(TRIPS).register("back").value());
         assertEquals(
                 1, cable.frames.stream().filter(Frame.Classes.class::isInstance).count());
+    }
+
+    @Test
+    void caseThatOnlyOneServerHasRegistered_isReadByClientsAndOtherServers() {
+        Devices.Server older = server(database, Codec.standard());
+        Devices.Server newer =
+                server(database, Codec.builder().register(Reduced.class, 100).build());
+        Ticket ticket = new Ticket(new Reduced("child"));
+        stored(newer.space(TRIPS), () -> newer.space(TRIPS).document("ticket").write(ticket));
+        assertEquals(
+                ticket, synced(app(Codec.standard(), newer)).document("ticket").read(Ticket.class));
+        Line.until(() -> ticket.equals(older.space(TRIPS).document("ticket").read(Ticket.class)));
     }
 
     @Test

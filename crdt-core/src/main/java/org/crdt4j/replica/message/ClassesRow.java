@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.exchange;
+package org.crdt4j.replica.message;
 
 import java.util.Base64;
 import java.util.List;
@@ -10,23 +10,21 @@ import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message of an export that describes one class. It is a row without events, which earlier releases read and ignore. Its one element is
+ * The message of an export or a storage that describes one class. It is a row without events, which earlier releases read and ignore. Its one element is
  * the description in Base64.
  */
-final class ClassesRow {
+public final class ClassesRow {
 
     private static final String OBJECT = "\u0000classes";
 
     private ClassesRow() {}
 
-    static byte[] messageOf(ClassLayout layout) {
+    public static byte[] messageOf(ClassLayout layout) {
         String element = Base64.getEncoder().encodeToString(new ClassLayouts(List.of(layout)).toBytes());
         byte[] content = Codec.standard().encode(Elements.format(), Elements.copyOf(List.of(element)));
         Message.Row row = new Message.Row(
@@ -35,11 +33,25 @@ final class ClassesRow {
     }
 
     /** Returns the layouts in a message, or null if it is any other message. */
-    static @Nullable ClassLayouts layoutsIn(byte[] message) {
-        Message.Row row = rowIn(message);
-        if (row == null) {
+    public static @Nullable ClassLayouts layoutsIn(byte[] message) {
+        Message decoded;
+        try {
+            decoded = Codec.standard().decode(MessageFormat.INSTANCE, message);
+        } catch (CrdtException otherMessage) { // the importing replica reads it with its own limits
             return null;
         }
+        return layoutsIn(decoded);
+    }
+
+    /** Like the other form, for a message that is decoded already. */
+    public static @Nullable ClassLayouts layoutsIn(Message message) {
+        if (!(message instanceof Message.Rows rows
+                && rows.rows().size() == 1
+                && rows.rows().get(0).name().equals(OBJECT)
+                && rows.rows().get(0).clock().isEmpty())) {
+            return null;
+        }
+        Message.Row row = rows.rows().get(0);
         ClassLayouts layouts = ClassLayouts.NONE;
         try {
             for (Object element :
@@ -48,21 +60,8 @@ final class ClassesRow {
             }
         } catch (CrdtException | IllegalArgumentException damage) {
             throw new CorruptDataException(
-                    "the export has a description of classes that is damaged, or was written by a newer version",
-                    damage);
+                    "the data has a description of classes that is damaged, or was written by a newer version", damage);
         }
         return layouts;
-    }
-
-    private static Message.@Nullable Row rowIn(byte[] message) {
-        try {
-            return Codec.standard().decode(MessageFormat.INSTANCE, message) instanceof Message.Rows rows
-                            && rows.rows().size() == 1
-                            && rows.rows().get(0).name().equals(OBJECT)
-                    ? rows.rows().get(0)
-                    : null;
-        } catch (CrdtException otherMessage) { // the importing replica reads it with its own limits
-            return null;
-        }
     }
 }
