@@ -174,6 +174,10 @@ public final class ClassHistory {
      * <p>Do not remove components from a record that is a key of a map, an element of a set, or the value of a {@code maxRegister} or
      * {@code minRegister}. These are compared with others, and two different records would become equal.
      *
+     * <p>In a document, an existing field stays, and an older version can go on using it. In a new document, the stand-in is stored as
+     * a register, which any write of the older version replaces. In a value, passing the component on takes memory; see
+     * {@link #dropped}.
+     *
      * @param standIn the value that replicas with the component read in values written from now on
      * @return the extended history
      */

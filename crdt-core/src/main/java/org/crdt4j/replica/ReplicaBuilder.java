@@ -203,6 +203,10 @@ public final class ReplicaBuilder {
      * delete}: it reaches all replicas and their listeners, but a replica that has changed the object concurrently brings its content back. A
      * short note on each expired object stays for that purpose. The time goes on over restarts. Operation-based objects and types that cannot be deleted do not expire.
      *
+     * <p>The replica that wrote last makes the deletion. If it is gone, another one does so shortly afterwards. A replica on a copy of
+     * a writer's directory brings content back for the changes that it has from the original. Operation-based objects are exempt
+     * because their deletion would drop concurrent changes.
+     *
      * @param prefix the prefix of the names; if several fit, the longest counts. Give all replicas the same settings
      * @param time from a millisecond to ten years, and well above the time that a change takes to reach all replicas
      * @throws IllegalArgumentException if the time is out of range

@@ -69,6 +69,9 @@ public final class Spaces implements AutoCloseable {
      * reported as one. No space is loaded, and those that are loaded here have the reported changes when this returns. The
      * exception is a space whose log this process cannot read; its {@link Space#refresh} throws.
      *
+     * <p>A loaded space may show changes of this process that are not stored yet, so read it within {@link Space#confirm}. If such
+     * changes are dropped, the space is reported again, unless the process is killed first.
+     *
      * @param after 0 at first, then the position of the last change that you have handled; it stays valid after a restart
      * @param limit the size of a page; an empty one means that there is nothing new
      */

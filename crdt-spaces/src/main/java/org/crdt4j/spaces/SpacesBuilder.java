@@ -122,6 +122,14 @@ public final class SpacesBuilder {
     /**
      * Deletes the objects with a name prefix when they have not changed for a time; see {@link ReplicaBuilder#timeToLive}. This applies to
      * every space that this process opens, also after the space is unloaded. {@link #takeOverExpiry} extends it to other stored spaces.
+     *
+     * <p>Each server asks the database once in each {@link #pollEvery} which spaces are due, so the work does not depend on the number
+     * of stored spaces. One server at a time loads them; if it is killed, another goes on after 10 seconds. A space that cannot be
+     * read delays no other, and is tried again after a pause that grows from 5 seconds to 6 hours.
+     *
+     * <p>An object may stay up to a sixteenth longer than its time. If its server was killed within a second of the last change, it
+     * may stay up to a tenth longer, plus half a second. The time counts from the next load instead if that server had just written a
+     * snapshot.
      */
     public SpacesBuilder timeToLive(String prefix, Duration time) {
         Replica.builder(name).timeToLive(prefix, time); // refuses bad arguments now
@@ -135,6 +143,8 @@ public final class SpacesBuilder {
      *
      * <p>The prefix must not cover the spaces of another service in the same store, since their objects would be deleted too. The servers
      * load each space once, together at most 50 in a second, and the setting may stay afterwards. A client ignores it.
+     *
+     * <p>The servers look for further such spaces every 10 seconds, or every minute if no time to live is set.
      *
      * @param spacePrefix the beginning of the names of spaces, or empty for all spaces; each call adds a prefix
      */

@@ -25,6 +25,9 @@ import org.crdt4j.replica.ReplicaObjects;
  * removed or overwritten. It therefore shares the outcome of those changes: if one of them is refused, the transaction is set aside with all its
  * content. A later change that needs held-back work or removes a part of it makes a new piece in its place and ends the undo histories of the
  * space, so get the list again before you use it. Each held-back piece adds about 15 bytes to the version of its space.
+ *
+ * <p>Revoked work counts as unsent. Its space is {@code DENIED}, or {@code REFUSED} while the user may only read. If the user removes
+ * a held-back value, that value is never sent, and the changes that were held back only because of it are sent.
  */
 public interface SetAsideWork {
 

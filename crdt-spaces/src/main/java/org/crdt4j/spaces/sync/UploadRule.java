@@ -40,6 +40,10 @@ import java.util.List;
  *   <li>The changes are dated more than a minute ahead of the server's clock.
  * </ul>
  *
+ * <p>If the rule accepts the combined effect, the server stores only that, and no value that a later change of the upload has
+ * replaced. A check costs what the upload changes and what the rule reads. After a refusal, the device reads its log of the space and
+ * rebuilds the objects with unsent changes, so many refusals among thousands of such changes can take seconds.
+ *
  * @param <U> the application's class for a user
  */
 @FunctionalInterface

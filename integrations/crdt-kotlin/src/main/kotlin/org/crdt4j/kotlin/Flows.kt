@@ -33,6 +33,9 @@ import org.crdt4j.spaces.sync.SyncStatus
  * Like all flows of this package, it subscribes and reads on [Dispatchers.IO], and unsubscribes when its collector is cancelled. It completes
  * when its spaces or its replica are closed. A slow collector gets the latest value, and never delays a writer. A value that cannot be
  * read is logged and left out, and the flow goes on with the next change.
+ *
+ * A space stays in memory while a flow of one of its objects is collected. A flow that starts after the spaces were closed completes
+ * too.
  */
 public fun <V : Any> Handle<V, *>.snapshots(): Flow<V> = snapshots(loggingOfRead("'${name()}'"))
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: first-initialize
 import java.nio.file.Path;
 import java.util.List;
 import org.crdt4j.jdbc.JdbcStore;
@@ -23,12 +22,13 @@ public class DefaultItems {
     }
 
     static Space open(Spaces spaces) {
+        // snippet: first-initialize
         Space space = spaces.space("shopping");
         space.initialize(tx -> {
             tx.<String>list("items").addAll(List.of("milk", "bread"));
             tx.register("theme").assign("light");
         });
+        // end
         return space;
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: set-aside-first
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.sync.Access;
@@ -25,11 +24,12 @@ public class UnsentNote {
             ann.goOnline();
             sent.exceptionally(refusal -> null).join();
 
+            // snippet: set-aside-first
             for (SetAsideWork work : ann.spaces().sync().setAside()) {
                 System.out.println(work.space() + " " + work.reason().kind()); // prints job/1 NO_ACCESS
                 System.out.println(work.read().set("notes").elements()); // prints [Tile is broken]
             }
+            // end
         }
     }
 }
-// end
