@@ -91,7 +91,10 @@ public final class Succession {
         return handover.leave(Objects.requireNonNull(heir, "heir"), true);
     }
 
-    /** Like {@link #leave}, for a replica that may return: it gives only its unused identities, so that their rights stay within reach. */
+    /**
+     * Like {@link #leave}, for a replica that may return. It gives its unused identities, so that their rights stay within reach. It gives
+     * its own only if it has adopted that with rights, and has changed no bounded counter since.
+     */
     @InternalApi
     public boolean disconnect(ReplicaId heir) {
         return handover.leave(Objects.requireNonNull(heir, "heir"), false);
@@ -106,7 +109,19 @@ public final class Succession {
      * @return whether it got one now; never if it has already changed anything or received one
      */
     public boolean passOn(ReplicaId newcomer) {
-        return handover.passOn(Objects.requireNonNull(newcomer, "newcomer"));
+        return handover.passOn(Objects.requireNonNull(newcomer, "newcomer"), true);
+    }
+
+    /** Like {@link #passOn}, for a newcomer that may run 0.5.0 or earlier. It gets no identity from which a keeper has taken rights. */
+    @InternalApi
+    public boolean passOnToAnyRelease(ReplicaId newcomer) {
+        return handover.passOn(Objects.requireNonNull(newcomer, "newcomer"), false);
+    }
+
+    /** {@return whether {@link #leave}, or else {@link #disconnect}, has an identity to give that was ever used} */
+    @InternalApi
+    public boolean needsHeir(boolean leaves) {
+        return handover.needsHeir(leaves);
     }
 
     /**

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,6 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.BoundedCounter;
-import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.ReplicaState;
@@ -43,7 +43,8 @@ public final class Handover implements Upkeep {
      * - An owner that ends passes on its identities. One that was given to it concurrently belongs to the new owner of its identity, which
      *   records itself as the owner before it gives that identity away.
      * - A newcomer may leave while it is given the identity of its own heir. The owners then form a cycle, which belongs to the giver.
-     * - The owner of an unused identity may take its rights in bounded counters. The next owner waits for those events too.
+     * - The owner of an unused identity may take its rights in bounded counters. The next owner waits for those events too. Releases up to
+     *   0.5.0 would not wait, so the element of such an identity has a suffix that makes them ignore it.
      * - If an owner disappears without a handover, the member that retires it removes its elements. That gives nobody an identity, so it
      *   is safe if the owner was only cut off; the owner then adds the element of the identity that it uses again.
      *
@@ -52,6 +53,7 @@ public final class Handover implements Upkeep {
     /** The name of the internal object that holds the identities. */
     public static final String OBJECT = "\u0000identities";
 
+    private static final String LENT = " after its loans";
     private static final int MAX_NEWCOMERS = 100;
     private static final long LONGEST_WAIT_NANOS = 1_000_000_000;
     private static final long ONE_WAIT_NANOS = 20_000_000;
@@ -72,14 +74,17 @@ public final class Handover implements Upkeep {
     /* the last of those, null if this replica still has its initial identity */
     private @Nullable ReplicaId name;
 
-    /* the replicas that are waiting for an identity */
-    private Set<ReplicaId> newcomers = Collections.emptySet();
+    /* the replicas that are waiting for an identity, each with whether it is known to wait for loans */
+    private Map<ReplicaId, Boolean> newcomers = Collections.emptyMap();
 
     /* the number of replicas that have used the current identity before */
     private long livesBefore;
 
     /* the last identity that a peer has passed on to this replica */
     private @Nullable ReplicaId inherited;
+
+    /* the last event that its earlier users have made */
+    private long inheritedAt;
 
     Handover(
             ReplicaState state,
@@ -106,10 +111,20 @@ public final class Handover implements Upkeep {
             ReplicaId identity,
             long lives,
             ReplicaId owner,
-            @Nullable ReplicaId last) {
+            @Nullable ReplicaId last,
+            boolean isLent) {
+
+        Turn ownedBy(ReplicaId newOwner, @Nullable ReplicaId newLast) {
+            return new Turn(identity, lives, newOwner, newLast, isLent);
+        }
+
+        Turn lent() {
+            return new Turn(identity, lives, owner, last, true);
+        }
 
         String toText() {
-            return VersionVector.of(identity, lives).toText() + " " + owner + (last == null ? "" : " " + last);
+            return VersionVector.of(identity, lives).toText() + " " + owner + (last == null ? "" : " " + last)
+                    + (isLent ? LENT : "");
         }
 
         boolean waits() {
@@ -121,14 +136,16 @@ public final class Handover implements Upkeep {
         }
 
         static Optional<Turn> parse(String text) {
-            String[] parts = text.split(" ", -1);
+            boolean isLent = text.endsWith(LENT);
+            String[] parts = text.substring(0, text.length() - (isLent ? LENT.length() : 0))
+                    .split(" ", -1);
             if (parts.length < 2 || parts.length > 3) {
                 return Optional.empty();
             }
             VersionVector lives = VersionVector.parse(parts[0]);
             ReplicaId identity = InternalSet.onlyOrigin(lives);
             ReplicaId last = parts.length == 2 ? null : InternalSet.replica(parts[2]);
-            return Optional.of(new Turn(identity, lives.get(identity), InternalSet.replica(parts[1]), last));
+            return Optional.of(new Turn(identity, lives.get(identity), InternalSet.replica(parts[1]), last, isLent));
         }
     }
 
@@ -153,8 +170,8 @@ public final class Handover implements Upkeep {
             if (isMine(heir, turns)) {
                 return false;
             }
-            newcomers = Collections.emptySet();
-            if (takesPart && ends) {
+            newcomers = Collections.emptyMap();
+            if ((takesPart && ends) || onlyKeepsRights()) {
                 end(heir, turns, name);
             } else if (turns.stream().anyMatch(turn -> isKept(turn, turns))) {
                 update(set -> {
@@ -169,13 +186,33 @@ public final class Handover implements Upkeep {
         });
     }
 
+    /** Returns whether {@link #leave} has an identity to give that was ever used. */
+    public boolean needsHeir(boolean ends) {
+        synchronized (replicaLock.lock) {
+            List<Turn> turns = handedOver.elements();
+            return (takesPart && ends && state.identity().lastEvent() > 0)
+                    || onlyKeepsRights()
+                    || turns.stream().anyMatch(turn -> isKept(turn, turns));
+        }
+    }
+
+    /* Whether this replica has adopted an identity with rights, and has changed no bounded counter since. */
+    private boolean onlyKeepsRights() {
+        ReplicaId own = state.id();
+        return own.equals(inherited)
+                && hasRights(own)
+                && state.objects().all().stream()
+                        .filter(entry -> entry.type().equals(BoundedCounter.type()))
+                        .allMatch(entry -> entry.clock().vector().get(own) <= inheritedAt);
+    }
+
     /* What peers still give to the forwarded name follows the present identity, instead of belonging to this replica. */
     private void end(ReplicaId heir, List<Turn> turns, @Nullable ReplicaId forwarded) {
         ReplicaId own = state.id();
         update(set -> {
             giveUnused(set, heir, turns);
             turns.stream().filter(turn -> turn.identity.equals(own)).forEach(turn -> set.remove(turn.toText()));
-            set.add(new Turn(own, livesBefore + 1, heir, self()).toText());
+            set.add(new Turn(own, livesBefore + 1, heir, self(), notes.hasLoans(own)).toText());
             if (forwarded != null) {
                 notes.used(set, own, forwarded, livesBefore + 1);
             }
@@ -189,7 +226,7 @@ public final class Handover implements Upkeep {
     private void giveUnused(AddWinsSet<String> set, ReplicaId heir, List<Turn> turns) {
         for (Turn turn : turns) {
             if (isKept(turn, turns)) {
-                replace(set, turn, new Turn(turn.identity, turn.lives, heir, turn.waits() ? turn.last : self()));
+                replace(set, turn, turn.ownedBy(heir, turn.waits() ? turn.last : self()));
             }
         }
     }
@@ -217,6 +254,7 @@ public final class Handover implements Upkeep {
             if (last > before) {
                 update(set -> {
                     putDown(set, turns);
+                    replace(set, putDown(turn), putDown(turn).lent());
                     notes.lent(set, identity, state.id(), last);
                 });
             }
@@ -225,12 +263,12 @@ public final class Handover implements Upkeep {
     }
 
     /** Gives an unused identity to a newcomer, now or when there is one; returns whether it got one now. */
-    public boolean passOn(ReplicaId newcomer) {
+    public boolean passOn(ReplicaId newcomer, boolean waitsForLoans) {
         return replicaLock.changing(() -> {
-            boolean given = passOnNow(newcomer);
+            boolean given = passOnNow(newcomer, waitsForLoans);
             if (!given && isWithoutIdentity(newcomer) && newcomers.size() < MAX_NEWCOMERS) {
-                newcomers = OnDemand.set(newcomers, LinkedHashSet::new);
-                newcomers.add(newcomer);
+                newcomers = newcomers.isEmpty() ? new LinkedHashMap<>() : newcomers;
+                newcomers.merge(newcomer, waitsForLoans, Boolean::logicalOr);
             }
             return given;
         });
@@ -271,16 +309,18 @@ public final class Handover implements Upkeep {
                 && turns.stream().noneMatch(turn -> turn.isAbout(newcomer));
     }
 
-    private boolean passOnNow(ReplicaId newcomer) {
+    private boolean passOnNow(ReplicaId newcomer, boolean waitsForLoans) {
         List<Turn> turns = handedOver.elements();
-        Optional<Turn> free = turns.stream().filter(turn -> isFree(turn, turns)).findFirst();
+        Optional<Turn> free = turns.stream()
+                .filter(turn -> (waitsForLoans || !turn.isLent) && isFree(turn, turns))
+                .findFirst();
         if (free.isEmpty() || !isWithoutIdentity(newcomer)) {
             return false;
         }
         Turn given = putDown(free.get());
         update(set -> {
             putDown(set, turns);
-            replace(set, given, new Turn(given.identity, given.lives, newcomer, null));
+            replace(set, given, given.ownedBy(newcomer, null));
             notes.gave(set, given.identity, self());
         });
         return true;
@@ -292,7 +332,9 @@ public final class Handover implements Upkeep {
         takeOver();
         claimAgain();
         if (!newcomers.isEmpty() && state.identity().lastEvent() > 0) {
-            newcomers.removeIf(newcomer -> passOnNow(newcomer) || !isWithoutIdentity(newcomer));
+            newcomers
+                    .entrySet()
+                    .removeIf(each -> passOnNow(each.getKey(), each.getValue()) || !isWithoutIdentity(each.getKey()));
         }
     }
 
@@ -302,7 +344,7 @@ public final class Handover implements Upkeep {
         if (own.equals(inherited)
                 && !state.received().isRetired(own)
                 && handedOver.elements().stream().noneMatch(turn -> turn.identity.equals(own))) {
-            update(set -> set.add(new Turn(own, livesBefore, self(), null).toText()));
+            update(set -> set.add(new Turn(own, livesBefore, self(), null, notes.hasLoans(own)).toText()));
         }
     }
 
@@ -368,7 +410,7 @@ public final class Handover implements Upkeep {
 
     private Turn putDown(Turn turn) {
         boolean isUsed = turn.identity.equals(state.id());
-        return new Turn(turn.identity, turn.lives, self(), isUsed ? null : turn.waits() ? turn.last : self());
+        return turn.ownedBy(self(), isUsed ? null : turn.waits() ? turn.last : self());
     }
 
     private ReplicaId self() {
@@ -399,6 +441,7 @@ public final class Handover implements Upkeep {
             state.identity().beginLife(turn.lives);
             livesBefore = turn.lives;
             inherited = turn.identity;
+            inheritedAt = state.identity().lastEvent();
             if (turn.waits()) {
                 update(set -> putDown(set, turns));
             }

@@ -68,6 +68,11 @@ final class HandoverNotes {
         add(set, new Note(Kind.LOAN, identity, taker, event), older -> older.replica.equals(taker));
     }
 
+    /** Returns whether any replica has taken rights of an identity. */
+    boolean hasLoans(ReplicaId identity) {
+        return !of(Kind.LOAN, identity).isEmpty();
+    }
+
     /** Returns whether all events have arrived that took rights of an identity. */
     boolean areLoansKnown(ReplicaId identity, Received received) {
         return of(Kind.LOAN, identity).stream().allMatch(loan -> received.contiguous(loan.replica) >= loan.number);

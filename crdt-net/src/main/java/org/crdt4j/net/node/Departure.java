@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.internal.BoundedMap;
@@ -27,19 +28,25 @@ final class Departure {
     /** How long a node looks for a path to a node that stays, while a member may still be one. */
     private static final long SEARCH_NANOS = 5_000_000_000L;
 
-    /** A peer that has not answered, and has been silent for this long, is not expected to answer. */
+    /** How long a node waits for answers that it does not need for its own events. */
     private static final long ANSWER_NANOS = 1_000_000_000;
 
     /** A node with so many links will probably hear of a path, and dials only one member in {@link #DIAL_NANOS}. */
     private static final int MANY_LINKS = 5;
 
     private static final long DIAL_NANOS = 250_000_000;
+    private static final long REDIAL_NANOS = 500_000_000;
     private static final int DIALS_AT_ONCE = 8;
     private static final int REMEMBERED = 1000;
+
+    /** What a replica has to hand over: its events, and possibly identities. */
+    record Holdings(VersionVector events, boolean hasStorage, boolean needsHeir) {}
 
     enum Outcome {
         /** A node that was not leaving has all events. */
         HANDED_OVER,
+        /** The answers are late, but the peers have shown earlier that they have all events. */
+        NOTHING_NEW,
         /** All other members have stopped, or are stopping. */
         LAST,
         /** A member may stay, but none has confirmed the events in time. */
@@ -50,12 +57,16 @@ final class Departure {
     private final Members members;
     private final Seeds<PeerAddress> seeds;
     private final Receipts receipts;
+    private final Readiness readiness;
     private final Outputs outputs;
     private final RandomGenerator random;
     private final long limit;
 
-    /** Members that may still count as alive, but have ended their link on purpose or no longer listen. */
+    /** Members that may still count as alive, but have ended their link on purpose. */
     private final Map<ReplicaId, Boolean> gone = new BoundedMap<>(REMEMBERED);
+
+    /** Members at whose addresses no process listens. They have crashed, or are starting again. */
+    private final Map<ReplicaId, Boolean> vacant = new BoundedMap<>(REMEMBERED);
 
     /** The events of the last peers without a storage whose links were lost, and which may still run. */
     private final Map<ReplicaId, VersionVector> outOfReach = new BoundedMap<>(MANY_LINKS);
@@ -63,10 +74,10 @@ final class Departure {
     /** The events that earlier peers have in their storages. */
     private VersionVector stored = VersionVector.empty();
 
-    /** The events that are being handed over. */
-    private VersionVector events = VersionVector.empty();
+    private Holdings holdings = new Holdings(VersionVector.empty(), false, false);
 
-    private boolean hasStorage;
+    /** Whether the node had nothing to hand over when it chose its heir, so that the farewell can carry the name of the heir. */
+    private boolean isFinished;
 
     /** The members that are still to be dialed; null until the search begins. */
     private @Nullable List<MemberStatus> untried;
@@ -77,6 +88,7 @@ final class Departure {
     private long startedAt;
     private long searchUntil;
     private long dialAt;
+    private long redialAt;
     private @Nullable Outcome outcome;
 
     Departure(
@@ -86,7 +98,9 @@ final class Departure {
             Roster<Link> roster,
             Seeds<PeerAddress> seeds,
             Members members,
-            Receipts receipts) {
+            Receipts receipts,
+            Readiness readiness) {
+        this.readiness = readiness;
         this.roster = roster;
         this.members = members;
         this.seeds = seeds;
@@ -97,9 +111,11 @@ final class Departure {
     }
 
     /** Begins to hand over what the replica has now. A further call includes later events, and does not extend the limit. */
-    void begin(VersionVector here, boolean isStored, long now) {
-        events = here;
-        hasStorage = isStored;
+    void begin(Holdings here, long now) {
+        if (isFinished) {
+            return;
+        }
+        holdings = here;
         question = receipts.ask(now);
         outcome = null;
         if (firstQuestion == 0) {
@@ -126,12 +142,16 @@ final class Departure {
      * Returns the candidates for the identities of this node, the best first; none if no peer leads to a node that stays. Peers that stay
      * come first, since a leaving one may have named this node as its own heir. Members without a link are the last resort.
      */
-    List<ReplicaId> heirs() {
+    List<ReplicaId> chooseHeirs(Holdings here) {
+        isFinished = outcome == Outcome.NOTHING_NEW && hasNothingNew(here);
         List<ReplicaId> heirs = new ArrayList<>();
         roster.links().stream()
-                .filter(link -> hasAnswered(link) && link.receipts.distance < Receipt.NO_ROUTE)
+                .filter(link -> (hasAnswered(link) || outcome == Outcome.NOTHING_NEW)
+                        && link.receipts.distance < Receipt.NO_ROUTE)
                 .sorted(Comparator.comparing((Link link) -> link.receipts.ours.isRefused)
+                        .thenComparing(link -> !hasAnswered(link))
                         .thenComparingInt(link -> link.receipts.distance)
+                        .thenComparing(link -> link.receipts.older != null)
                         .thenComparing(link -> link.receipts.ours.kept < question))
                 .forEach(link -> heirs.add(link.peerId()));
         if (!heirs.isEmpty()) {
@@ -146,7 +166,7 @@ final class Departure {
 
     /** Returns how many events of a version are not known to be at a node that stays or has a storage. */
     long remaining(VersionVector here) {
-        if (outcome == Outcome.HANDED_OVER) {
+        if (outcome == Outcome.HANDED_OVER || isFinished) {
             return 0;
         }
         VersionVector elsewhere = outOfReach.values().stream().reduce(stored, VersionVector::join);
@@ -162,6 +182,7 @@ final class Departure {
 
     void linked(ReplicaId peer) {
         gone.remove(peer);
+        vacant.remove(peer);
         outOfReach.remove(peer);
     }
 
@@ -181,7 +202,8 @@ final class Departure {
     /** Notes that no process listens at the address of a member. Other peers may still reach it, for example behind NAT. */
     void isVacant(ReplicaId member) {
         if (roster.size() == 0) {
-            hasStopped(member);
+            vacant.put(member, true);
+            outOfReach.remove(member);
         }
     }
 
@@ -220,9 +242,15 @@ final class Departure {
         return link.receipts.ours.heard >= firstQuestion;
     }
 
-    private boolean isAboutToAnswer(Link link, long now) {
-        long patience = ANSWER_NANOS + 2 * members.roundTrip(link.peerId());
-        return !hasAnswered(link) && now - Math.max(startedAt, link.liveness.lastHeard()) < patience;
+    /* The round trip of a congested link can be of any length, so it counts only up to a bound. */
+    private boolean isInTime(Link link, long now) {
+        return now - startedAt < ANSWER_NANOS + Math.min(ANSWER_NANOS, 2 * members.roundTrip(link.peerId()));
+    }
+
+    /* A peer that stops too may have named this node as its heir, with events that are still on their way. */
+    private boolean isAwaited(Link link) {
+        LinkReceipts state = link.receipts;
+        return !hasAnswered(link) || (state.isLeaving() && state.theirs.held < state.theirs.heard);
     }
 
     private boolean dependsOnThisNode(Link link) {
@@ -248,10 +276,11 @@ final class Departure {
             searchUntil = now + SEARCH_NANOS;
             untried = null;
         }
-        boolean expectsAnswer = links.stream().anyMatch(link -> isAboutToAnswer(link, now));
-        if (kept >= question || events.isEmpty()) {
-            boolean isNeeded =
-                    expectsAnswer || links.stream().anyMatch(link -> dependsOnThisNode(link) || isStoring(link));
+        boolean expectsAnswer = links.stream().anyMatch(link -> isAwaited(link) && isInTime(link, now));
+        boolean isNeeded = expectsAnswer || links.stream().anyMatch(link -> dependsOnThisNode(link) || isStoring(link));
+        if (kept < question && !isNeeded && now - startedAt >= ANSWER_NANOS && hasNothingNew(holdings)) {
+            return Outcome.NOTHING_NEW;
+        } else if (kept >= question || holdings.events().isEmpty()) {
             return isNeeded && !isLate ? null : Outcome.HANDED_OVER;
         } else if (isLate) {
             return Outcome.GAVE_UP;
@@ -259,12 +288,27 @@ final class Departure {
             return null; // a link that makes no progress is closed, which ends the route
         }
         boolean isSearching = search(now);
+        boolean mayAnyStay = mayAnyStay();
+        if (mayAnyStay) {
+            redial(now);
+        }
         if (links.stream().anyMatch(link -> isStoring(link) || mayTakeMore(link))) {
             return null;
-        } else if (!isSearching && !mayAnyStay()) {
+        } else if (!isSearching && !mayAnyStay) {
             return Outcome.LAST;
         }
         return now >= searchUntil ? Outcome.GAVE_UP : null;
+    }
+
+    /* One silent peer with the events is not enough for the last copy of a write, since that peer may be stopping for the same reason. */
+    private boolean hasNothingNew(Holdings here) {
+        List<ReplicaId> holders = roster.links().stream()
+                .filter(link -> !link.receipts.isLeaving() && link.receipts.version.covers(here.events()))
+                .map(Link::peerId)
+                .toList();
+        return !here.needsHeir()
+                && !holders.isEmpty()
+                && (here.hasStorage() || !readiness.hasData() || mayStay().allMatch(holders::contains));
     }
 
     /* If the whole cluster stops, the events go to the nodes that have a storage. */
@@ -273,26 +317,55 @@ final class Departure {
         return receipts.distance() == Receipt.NO_ROUTE
                 && state.isLeaving()
                 && ((link.hasStorage && state.ours.held < question && !state.ours.isRefused)
-                        || (hasStorage && state.theirs.held < state.theirs.heard && !state.theirs.isRefused));
+                        || (holdings.hasStorage()
+                                && state.theirs.held < state.theirs.heard
+                                && !state.theirs.isRefused));
     }
 
     /* A peer may be paused, or refuse only a part of a long answer. */
     private boolean mayTakeMore(Link link) {
         return !link.receipts.isLeaving()
-                && (hasAnswered(link) ? link.outbox.isAnswering() : link.receipts.lacks(events) > 0);
+                && (hasAnswered(link) ? link.outbox.isAnswering() : link.receipts.lacks(holdings.events()) > 0);
     }
 
     private boolean mayAnyStay() {
-        return members.present().stream().anyMatch(member -> {
-            Link link = roster.link(member.id());
-            return link == null ? !gone.containsKey(member.id()) : !link.receipts.isLeaving();
-        });
+        boolean isJoining = !holdings.hasStorage() && !readiness.hasData() && gone.isEmpty() && roster.size() == 0;
+        return isJoining || mayStay().findAny().isPresent();
+    }
+
+    /* A short outage looks like a crash. Only a node with a storage can afford to take a refused connection for a crash. */
+    private Stream<ReplicaId> mayStay() {
+        boolean hasNews = holdings.needsHeir() || remaining(holdings.events()) > 0;
+        return Stream.concat(
+                roster.links().stream()
+                        .filter(link -> !link.receipts.isLeaving())
+                        .map(Link::peerId),
+                members.withoutLink().stream()
+                        .filter(member -> !holdings.hasStorage()
+                                || ((hasNews || member.state().isPresent()) && !vacant.containsKey(member.id())))
+                        .map(MemberStatus::id)
+                        .filter(member -> !gone.containsKey(member)));
+    }
+
+    /* The usual pauses after failed attempts can be longer than the whole search. */
+    private void redial(long now) {
+        if (now < redialAt || roster.size() >= MANY_LINKS) {
+            return;
+        }
+        redialAt = now + REDIAL_NANOS;
+        List<MemberStatus> missed = new ArrayList<>(members.withoutLink());
+        missed.removeIf(member -> gone.containsKey(member.id()));
+        members.searches(now);
+        while (!missed.isEmpty() && seeds.underWay(now) < DIALS_AT_ONCE) {
+            members.seekNow(missed.remove(random.nextInt(missed.size())), now);
+        }
     }
 
     /* Dials the seeds and each member once. Returns whether that is still going on. */
     private boolean search(long now) {
         if (untried == null) {
             untried = new ArrayList<>(members.withoutLink());
+            redialAt = now + REDIAL_NANOS;
             members.searches(now);
         }
         while (!untried.isEmpty()

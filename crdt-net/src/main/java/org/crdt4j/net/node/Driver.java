@@ -132,12 +132,11 @@ final class Driver {
     }
 
     /** Waits until a node that stays has what the replica has now, or until the {@link Departure} ends without that. */
-    void handOverChanges() {
+    void handOverChanges(boolean forGood) {
         Participant self = participant();
         if (self.canHandOver()) {
-            VersionVector events = self.events();
-            boolean isStored = !self.isEphemeral();
-            step((engine, now) -> engine.departure().begin(events, isStored, now));
+            Departure.Holdings holdings = self.holdings(forGood);
+            step((engine, now) -> engine.departure().begin(holdings, now));
             awaitUninterruptibly(
                     config().timers().close(),
                     () -> leaving || engine.departure().outcome() != null);

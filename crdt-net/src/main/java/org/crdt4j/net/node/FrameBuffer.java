@@ -2,6 +2,7 @@
 package org.crdt4j.net.node;
 
 import java.io.IOException;
+import java.util.Arrays;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.LinkMessage;
@@ -13,6 +14,9 @@ import org.crdt4j.net.message.PushPacker;
  * loses whole messages, never parts of one. Not thread-safe.
  */
 final class FrameBuffer {
+    /** At 128 kbit/s, a frame of this size arrives within half the time of a probe. */
+    static final int SHORT_BODY = 4 << 10;
+
     static final int CAPACITY = 64 << 10;
 
     /** Writes the first bytes of an array to the connection. */
@@ -41,6 +45,14 @@ final class FrameBuffer {
     void add(Data.Kind kind, byte[] body) throws IOException {
         endPushes();
         Frame.encode(kind, body, this::append);
+    }
+
+    /** Adds data for a peer of 0.5.0 or earlier, which takes a link for silent until a whole frame has arrived. */
+    void addInShortFrames(Data.Kind kind, byte[] body) throws IOException {
+        for (int start = 0; start < body.length; start += SHORT_BODY) {
+            int end = Math.min(body.length, start + SHORT_BODY);
+            add(end < body.length ? Data.Kind.FRAGMENT : kind, Arrays.copyOfRange(body, start, end));
+        }
     }
 
     /** Adds a push for a peer that reads {@link LinkMessage.Pushes}. */

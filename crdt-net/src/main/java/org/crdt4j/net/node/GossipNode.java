@@ -276,9 +276,10 @@ public final class GossipNode implements AutoCloseable {
     void handOver(boolean forGood) {
         if (participant instanceof Participant.Real real && real.canHandOver()) {
             driver.keepAnnouncement();
+            Departure.Holdings holdings = real.holdings(forGood);
             Successions.handOver(
                     real.replica(),
-                    driver.stepFor((engine, now) -> engine.departure().heirs()),
+                    driver.stepFor((engine, now) -> engine.departure().chooseHeirs(holdings)),
                     forGood);
         }
     }
@@ -294,6 +295,7 @@ public final class GossipNode implements AutoCloseable {
      *
      * <p>Unless the node returns within seconds, the other members consider it dead, and dial it occasionally while they remember it. The
      * replica keeps its identity and its rights in bounded counters, so a process without a storage should end with {@link #leave()}.
+     * Only a replica that has adopted an identity with rights, and has changed no bounded counter since, passes that identity on.
      */
     @Override
     public void close() {
@@ -326,9 +328,9 @@ public final class GossipNode implements AutoCloseable {
             return;
         }
         try {
-            driver.handOverChanges();
+            driver.handOverChanges(forGood);
             handOver(forGood);
-            driver.handOverChanges(); // the identity, and what was written during the first wait
+            driver.handOverChanges(forGood); // the identity, and what was written during the first wait
         } finally {
             remaining.complete(driver.reportRemaining());
             recorder.stop();

@@ -222,7 +222,9 @@ final class LinkWriter {
         if (kind == Data.Kind.PUSH) {
             pushes++;
         }
-        if (kind == Data.Kind.PUSH && link.capabilities.contains(LinkCapability.PACKED_PUSHES)) {
+        if (body.length > FrameBuffer.SHORT_BODY && !link.capabilities.contains(LinkCapability.RECEIPTS)) {
+            frames.addInShortFrames(kind, body);
+        } else if (kind == Data.Kind.PUSH && link.capabilities.contains(LinkCapability.PACKED_PUSHES)) {
             frames.pack(body, link.capabilities.contains(LinkCapability.PACKED_TAGS));
         } else {
             frames.add(kind, body);

@@ -52,6 +52,16 @@ interface Participant {
         return List.of(receive(messages.get(0)));
     }
 
+    /** Returns what the replica has to hand over if its node stops now. */
+    default Departure.Holdings holdings(boolean forGood) {
+        return new Departure.Holdings(events(), !isEphemeral(), needsHeir(forGood));
+    }
+
+    /** Whether the replica has an identity to hand over if its node stops now. */
+    default boolean needsHeir(boolean forGood) {
+        return false;
+    }
+
     /** Whether the replica has no storage. */
     default boolean isEphemeral() {
         return false;
@@ -169,6 +179,11 @@ interface Participant {
         @Override
         public List<Reaction> receiveAll(List<byte[]> messages) {
             return replica.receiveAll(messages);
+        }
+
+        @Override
+        public boolean needsHeir(boolean forGood) {
+            return replica.succession().needsHeir(forGood);
         }
 
         @Override

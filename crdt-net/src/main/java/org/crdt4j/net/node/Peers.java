@@ -63,7 +63,7 @@ final class Peers {
         readiness = new Readiness(config, roster, members, seeds, outputs);
         absences = config.absences();
         receipts = new Receipts(roster, members, outputs);
-        departure = new Departure(config, random, outputs, roster, seeds, members, receipts);
+        departure = new Departure(config, random, outputs, roster, seeds, members, receipts, readiness);
         this.self = self.replica();
     }
 

@@ -148,6 +148,9 @@ final class Receipts {
         }
         link.receipts.isReady = true;
         link.receipts.older = readsReceipts ? null : new DigestReceipts();
+        if (readsReceipts && link.phase == Link.Phase.OPEN) {
+            outputs.tell(Successions.isCurrent(link.peerId()));
+        }
         if (isWaiting()) {
             ask(link);
         }
@@ -178,6 +181,7 @@ final class Receipts {
             throw new RefusedException(RejectReason.UNEXPECTED, "a receipt answers a question that was not asked");
         }
         if (receipt.distance() > 0 && !state.isLeaving()) {
+            outputs.tell(Successions.stops(link.peerId()));
             writes.withdraw(link.peerId());
         }
         state.distance = receipt.distance();

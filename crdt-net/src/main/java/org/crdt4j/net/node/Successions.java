@@ -2,11 +2,13 @@
 package org.crdt4j.net.node;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.Succession;
 
-/** Hands identities of members that have left over to new members, see {@link org.crdt4j.replica.Succession}. */
+/** Hands identities of members that have left over to new members, see {@link Succession}. */
 final class Successions implements NodeListener {
 
     private final Replica replica;
@@ -21,8 +23,30 @@ final class Successions implements NodeListener {
      */
     @Override
     public void linked(ReplicaId peer, String name) {
+        passOn(() -> replica.succession().passOnToAnyRelease(peer));
+    }
+
+    /** Returns the event that a peer runs 0.6.0 or later, and so can take any identity. */
+    static Consumer<NodeListener> isCurrent(ReplicaId peer) {
+        return event(succession -> passOn(() -> succession.passOn(peer)));
+    }
+
+    /** Returns the event that a peer has begun to stop, and so needs no identity. */
+    static Consumer<NodeListener> stops(ReplicaId peer) {
+        return event(succession -> succession.forget(peer));
+    }
+
+    private static Consumer<NodeListener> event(Consumer<Succession> step) {
+        return listener -> {
+            if (listener instanceof Successions successions) {
+                step.accept(successions.replica.succession());
+            }
+        };
+    }
+
+    private static void passOn(Runnable step) {
         try {
-            replica.succession().passOn(peer);
+            step.run();
         } catch (IllegalStateException closed) { // another member does it
             return;
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -78,8 +79,16 @@ final class PackedLinkTest extends LiveNodes {
     }
 
     private LinkMessage nextWithPushes() throws Exception {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
         while (true) {
             LinkMessage message = peer.receive();
+            if (message instanceof Data piece) { // this peer reads no receipts, so it gets long messages in fragments
+                body.writeBytes(piece.body());
+                if (piece.kind() != Data.Kind.FRAGMENT) {
+                    message = new Data(piece.kind(), body.toByteArray());
+                    body.reset();
+                }
+            }
             if (message instanceof LinkMessage.Pushes
                     || (message instanceof Data data && data.kind() == Data.Kind.PUSH)) {
                 return message;

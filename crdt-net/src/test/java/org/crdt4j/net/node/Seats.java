@@ -4,19 +4,28 @@ package org.crdt4j.net.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.crdt4j.replica.Replica;
 
 /** The bounded counter of a {@link StopSchedule}, with its law: after any orderly stops, each free seat can be sold exactly once. */
 final class Seats {
     private long free;
+    private final Set<Replica> users = new HashSet<>();
+
+    /** Returns whether a replica has added or sold seats. */
+    boolean wereChangedBy(Replica replica) {
+        return users.contains(replica);
+    }
 
     /** Adds seats, or sells those that the replica owns or keeps. */
     void change(Replica replica, RandomGenerator random) {
         if (random.nextInt(3) > 0) {
             replica.boundedCounter("seats").increment(3);
             free += 3;
+            users.add(replica);
         } else {
             sell(replica);
         }
@@ -28,6 +37,7 @@ final class Seats {
             while (seats.requestRights(1, Duration.ZERO)) {
                 seats.decrement(1);
                 free--;
+                users.add(replica);
             }
         } catch (InterruptedException e) {
             throw new AssertionError(e);

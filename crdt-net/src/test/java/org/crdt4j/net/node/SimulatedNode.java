@@ -96,24 +96,32 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         ends.values().forEach(end -> end.closed = true);
     }
 
+    /** Resets its connections, and makes it unreachable for a time. */
+    void outage(Duration time) {
+        List.copyOf(ends.values()).forEach(this::close);
+        side = address.port();
+        cluster.schedule(cluster.now + time.toNanos(), () -> side = 0);
+    }
+
     /** Stops in order, with the steps of {@link GossipNode#leave} or {@link GossipNode#close}. */
     void stop(boolean forGood) {
         stopping.add(() -> {
             if (replica instanceof Participant.Real real) {
-                Successions.handOver(real.replica(), engine.departure().heirs(), forGood);
+                Successions.handOver(
+                        real.replica(), engine.departure().chooseHeirs(replica.holdings(forGood)), forGood);
             }
-            handOverChanges();
+            handOverChanges(forGood);
         });
         stopping.add(() -> {
             remaining = engine.departure().remaining(replica.events());
             sayFarewell(forGood);
         });
-        handOverChanges();
+        handOverChanges(forGood);
     }
 
-    private void handOverChanges() {
+    private void handOverChanges(boolean forGood) {
         isBetweenSteps = false;
-        step(engine -> engine.departure().begin(replica.events(), !replica.isEphemeral(), cluster.now));
+        step(engine -> engine.departure().begin(replica.holdings(forGood), cluster.now));
     }
 
     /** Takes only the last step of an orderly stop. */

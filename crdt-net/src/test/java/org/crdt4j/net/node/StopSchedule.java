@@ -32,7 +32,7 @@ final class StopSchedule {
     private static final Duration SETTLED = Duration.ofMinutes(2);
 
     enum Deployment {
-        /** Each node is replaced by a new one, one after the other. */
+        /** Each node is replaced by a new one, one after the other. Some stop during an outage. */
         ROLLING_UPDATE,
         /** Most nodes of a full mesh stop at about the same time. */
         SCALE_DOWN,
@@ -253,6 +253,12 @@ final class StopSchedule {
         running.add(passingOn(cluster.add(cluster.nodes().size() + 1, seeds)));
         cluster.run(Duration.ofMillis(random.nextInt(1000)));
         write(any());
+        if (random.nextInt(3) == 0) { // the outage may be long enough for all peers to count as dead
+            Duration before = Duration.ofMillis(random.nextInt(10_000));
+            cluster.run(Duration.ofSeconds(5));
+            old.outage(before.plusMillis(random.nextInt(3000)));
+            cluster.run(before);
+        }
         stop(old);
         awaitStops();
     }
@@ -288,7 +294,7 @@ final class StopSchedule {
             write(node);
         }
         boolean forGood = allLeave || random.nextBoolean();
-        if (!forGood || !node.replica.isEphemeral()) {
+        if ((!forGood && seats.wereChangedBy(node.replica.replica())) || !node.replica.isEphemeral()) {
             returning.add(node.replica.replica());
         }
         if (handsOver) {

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.Random;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How long a node that stops waits during outages and on congested links, on virtual time. */
+final class DepartureTest {
+    private final SimulatedCluster<Participant.Real> cluster = new SimulatedCluster<>(
+            1,
+            port -> new Participant.Real(Replica.builder("pod")
+                    .id(ReplicaId.of(port))
+                    .random(new Random(port))
+                    .open()));
+    private final SimulatedNode<Participant.Real> first = join(1);
+
+    private SimulatedNode<Participant.Real> join(int port) {
+        var node = cluster.add(port, 1);
+        cluster.run(Duration.ofSeconds(5));
+        return node;
+    }
+
+    private void write(SimulatedNode<Participant.Real> node, int length) {
+        StringBuilder value = new StringBuilder();
+        cluster.random.ints(length, '!', '~').forEach(value::appendCodePoint);
+        node.replica.replica().<String>set("orders").add(value.toString());
+    }
+
+    private void stopWithin(int seconds, SimulatedNode<Participant.Real> node, boolean forGood) {
+        node.stop(forGood);
+        assertTrue(cluster.runUntil(() -> !node.up, Duration.ofSeconds(seconds)), "the node still waits");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 6, 60})
+    void outageThatEndsDuringTheSearch_losesNothing(int secondsBefore) {
+        var second = join(2);
+        first.outage(Duration.ofSeconds(secondsBefore + 4L));
+        cluster.run(Duration.ofSeconds(secondsBefore));
+        write(first, 10);
+        stopWithin(6, first, true);
+        assertEquals(1, second.replica.replica().set("orders").size());
+    }
+
+    @Test
+    void jobWhoseSeedAnswersLate_losesNothing() {
+        first.outage(Duration.ofSeconds(3));
+        var job = cluster.add(2, 1);
+        write(job, 10);
+        stopWithin(6, job, true);
+        assertEquals(1, first.replica.replica().set("orders").size());
+    }
+
+    @Test
+    void nodeThatStaysCutOff_doesNotTakeItselfForTheLast() {
+        join(2);
+        first.outage(Duration.ofHours(1));
+        cluster.run(Duration.ofSeconds(30));
+        write(first, 10);
+        stopWithin(6, first, true);
+        assertEquals(Departure.Outcome.GAVE_UP, first.engine.departure().outcome());
+        assertEquals(1, first.remaining);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void receiverOnACongestedLink_doesNotWaitForTheTransfer(boolean forGood) {
+        write(first, 10);
+        var receiver = join(2);
+        receiver.bytesPerSecond = 16_000;
+        write(first, 600_000);
+        cluster.run(Duration.ofSeconds(2));
+        stopWithin(4, receiver, forGood);
+        assertEquals(0, receiver.remaining);
+    }
+
+    @Test
+    void senderWithAFastPeer_doesNotWaitForTheSlowOne() {
+        var fast = join(2);
+        join(3).bytesPerSecond = 16_000;
+        for (int order = 0; order < 60; order++) {
+            write(first, 10_000);
+        }
+        cluster.run(Duration.ofSeconds(1));
+        stopWithin(4, first, false);
+        assertEquals(60, fast.replica.replica().set("orders").size());
+    }
+
+    @Test
+    void heirThatCloses_passesOnTheRightsThatItHasNotUsed() throws InterruptedException {
+        var heir = join(2);
+        var stays = join(3);
+        first.replica.replica().boundedCounter("seats").increment(10);
+        stopWithin(1, first, true);
+        assertEquals(ReplicaId.of(1), heir.replica.id());
+        write(heir, 10);
+        stopWithin(1, heir, false);
+        assertTrue(stays.replica.replica().boundedCounter("seats").requestRights(10, Duration.ZERO));
+    }
+}
