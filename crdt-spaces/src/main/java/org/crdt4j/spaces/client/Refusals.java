@@ -66,6 +66,9 @@ record Refusals(
             notTaken();
         } else if (reason.kind() == SyncReason.Kind.CLOCK) {
             track.refuse(reason);
+        } else if (isStateTooLarge() && !track.dividesState) {
+            track.dividesState = true;
+            track.dropUpload();
         } else if (!named.isEmpty() && !upload.plan().isAsMade() && track.form == UploadForm.USUAL) {
             track.form = UploadForm.AS_MADE;
             track.dropUpload();
@@ -84,6 +87,14 @@ record Refusals(
             }
         }
         return true;
+    }
+
+    /* The heap is the only limit for which a server names events. The usual form may be joined changes, whose transactions have to stay whole. */
+    private boolean isStateTooLarge() {
+        return reason.kind() == SyncReason.Kind.LIMIT
+                && !named.isEmpty()
+                && !upload.plan().isAsMade()
+                && track.form != UploadForm.USUAL;
     }
 
     private void notTaken() {

@@ -110,6 +110,9 @@ final class Track {
     /** Whether large parts were tried since the last refusal was taken. A poor connection may not carry them, so they are tried once. */
     boolean hasTriedLargeParts;
 
+    /** Whether a state goes up in parts although it fits into one message, because the server has had too little heap for it. */
+    boolean dividesState;
+
     private Phase phase = Phase.IDLE;
 
     /** Creates the track of a space about which nothing is known yet. */
@@ -276,6 +279,7 @@ final class Track {
             } else if (!isUploading()) {
                 sentEdits = upload.edits();
                 form = UploadForm.USUAL;
+                dividesState = false;
             }
         }
     }
@@ -316,6 +320,7 @@ final class Track {
         refusalOfWork = null;
         retries.retried = null;
         wasTooEarly = false;
+        dividesState = false;
         form = UploadForm.USUAL;
         heldBack.tryAgain();
     }

@@ -43,6 +43,9 @@ final class UploadParts {
     private final int partBytes;
     private final int wholeBytes;
 
+    /* the size up to which a state is one part */
+    private final int stateBytes;
+
     /* the events that need not be sent */
     private VersionVector server;
 
@@ -55,6 +58,7 @@ final class UploadParts {
         int most = client.connection.maxMessageBytes();
         partBytes = Math.min(PART_BYTES, most / 4);
         wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * backlog.version.size();
+        stateBytes = track.dividesState ? partBytes : wholeBytes;
     }
 
     /** Returns the size above which the connected server takes no part, and therefore no value. */
@@ -123,7 +127,7 @@ final class UploadParts {
                         server.join(track.heldBack.refusedContent()),
                         backlog.confirmed,
                         partBytes,
-                        wholeBytes)
+                        stateBytes)
                 .orElse(null);
         if (lost == null) {
             return List.of();
@@ -194,8 +198,8 @@ final class UploadParts {
             VersionVector base = isState ? from(heldOnChangedObjects(included)) : from;
             parts.clear();
             parts.addAll(
-                    track.form == UploadForm.STATE
-                            ? sending.uploadOfState(base, partBytes, wholeBytes)
+                    track.form == UploadForm.STATE || (isState && track.dividesState)
+                            ? sending.uploadOfState(base, partBytes, stateBytes)
                             : sending.upload(base, partBytes, wholeBytes, backlog::stored));
         }
         /* The parts of a state divide transactions, so the server gets none of them unless it can take all. */
