@@ -8,21 +8,25 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.spaces.memory.Share;
 import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.spaces.sync.Verdict;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An upload waits for its share of the heap and for the lock of its space, and other work goes on meanwhile. */
@@ -38,8 +42,12 @@ final class WaitingUploadsTest {
     private Devices.Server server = start(true);
 
     private Devices.Server start(boolean hasRule) {
+        return start(new MemoryStore(), hasRule);
+    }
+
+    private Devices.Server start(Store database, boolean hasRule) {
         return devices.server(
-                new MemoryStore(),
+                database,
                 spaces -> spaces.largestUpload(10_000_000),
                 endpoint -> !hasRule
                         ? endpoint
@@ -120,6 +128,81 @@ final class WaitingUploadsTest {
             assertEquals(0, server.space(name).map("photos").size());
             assertEquals(name.equals("values") ? 4 : 20_000, space.map("photos").size());
         }
+        assertAllTurnsEnd();
+    }
+
+    private static void putPhotosSingly(Space space) {
+        for (int photo = 0; photo < 30; photo++) {
+            space.map("photos").put(photo, photo + "x".repeat(photo == 7 ? PHOTO_BYTES : 60_000));
+        }
+        space.map("photos").remove(0);
+    }
+
+    private void assertAllPhotosGoUp(Device device) {
+        Space space = device.synced("album");
+        done(space.sync().confirm(() -> space.counter("later").increment()));
+        assertEquals(29, server.space("album").map("photos").size());
+        assertEquals(List.of(), space.sync().setAside());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writesBeforeASignIn_goUpInParts_ifTheyDoNotFitTogether(boolean hasRule) {
+        server = start(hasRule);
+        Store file = new MemoryStore();
+        try (Spaces local = Spaces.builder("device").store(file).open()) {
+            putPhotosSingly(local.space("album"));
+            until(() -> file.read("album", 0).snapshot() != null);
+        }
+
+        assertAllPhotosGoUp(devices.device(() -> "ann", new Cable(server.endpoint()), file));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void whatARestoreHasLost_comesBackInParts_ifItDoesNotFitTogether(boolean hasRule, boolean hasUnsent) {
+        Store database = new MemoryStore();
+        server = start(database, hasRule);
+        Device ann = devices.device("ann", server);
+        ann.synced("empty");
+        Store backup = Devices.backup(database);
+        putPhotosSingly(server.space("album"));
+        Space space = ann.synced("album");
+        ann.goOffline("album");
+        if (hasUnsent) {
+            space.counter("unsent").increment();
+        }
+
+        server = start(backup, hasRule);
+        ann.cable().leadTo(server.endpoint());
+        ann.goOnline();
+
+        assertAllPhotosGoUp(ann);
+        assertEquals(hasUnsent ? 1 : 0, server.space("album").counter("unsent").value());
+    }
+
+    /* A cable calls SocketSession.receive, as an adapter of an application does. Five photos fill the memory for waiting requests. */
+    @Test
+    void uploadsBeyondTheMemoryForWaiting_areDeclined_andStoredLater() {
+        inRule = space -> done(space.equals("ann") ? released : CompletableFuture.completedFuture(null));
+        List<CompletableFuture<Void>> uploads = new ArrayList<>();
+        uploads.add(upload(devices.device("ann", server).space("ann"), 1, PHOTO_BYTES));
+        until(() -> decoded.contains("ann"));
+        for (String user : List.of("bob", "cy", "di", "ed")) {
+            uploads.add(deliverPhoto(devices.device(user, server), user));
+        }
+        Device last = devices.device("flo", server);
+        uploads.add(deliverPhoto(last, "flo"));
+
+        until(() -> last.status("flo").reason().contains("too many uploads"));
+        done(upload(last.space("letter"), 1, 200_000));
+
+        released.complete(null);
+        until(() -> {
+            last.cable().fire(delay -> delay.toSeconds() < 10);
+            return uploads.stream().allMatch(CompletableFuture::isDone);
+        });
+        uploads.forEach(each -> done(each));
         assertAllTurnsEnd();
     }
 

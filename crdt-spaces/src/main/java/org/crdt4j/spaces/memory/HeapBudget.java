@@ -14,10 +14,11 @@ package org.crdt4j.spaces.memory;
  *   their sockets           half as much again      DownloadQueue       they wait
  * medium uploads            heap / 16               UploadShares        they wait
  * large uploads, snapshots  heap / 4                UploadShares        they wait
- *   one upload alone        heap / 2                UploadTurn          idle spaces make room; a larger one is refused
+ *   one upload alone        heap * 3 / 4            UploadTurn          idle spaces make room; a larger one is refused
  * one large snapshot        any                     a Share             large downloads are not encoded meanwhile
  * watches of clients        heap / 8                Hub                 clients with many spaces get no further ones
  * incomplete messages       heap / 4                Links               large messages are refused
+ *   with another adapter    as for uploads          Requests            clients are told to try again later
  * updates of editors        editors' limit          a Share             large updates are refused
  * copies of documents       editors' limit / 2      a Share             large copies wait
  * </pre>
@@ -40,19 +41,20 @@ public record HeapBudget(long memory, long largestUpload) {
         return heap() / 4;
     }
 
-    /** Returns the default of the bytes that one upload may need. */
+    /** Returns the default of the bytes that one upload may need: all that the arriving messages leave. */
     public static long defaultLargestUpload() {
-        return heap() / 2;
+        return heap() - incompleteMessages();
     }
 
     /** Creates the shares of the uploads. */
     public UploadShares newUploads() {
-        return new UploadShares(new Share(largestUpload / 8), new Share(largestUpload / 2));
+        return new UploadShares(new Share(largestUpload / 12), new Share(largestUpload / 3));
     }
 
     /** Returns the bytes that the loaded spaces should not exceed while an upload needs some heap. */
     public long memoryBesideUpload(long uploadHeap) {
-        return Math.max(memory, largestUpload) - Math.min(uploadHeap, largestUpload);
+        long forBoth = largestUpload / 3 * 2;
+        return Math.max(memory, forBoth) - Math.min(uploadHeap, forBoth);
     }
 
     /** Whether the loaded spaces take so much that their sizes have to be measured instead of estimated. */

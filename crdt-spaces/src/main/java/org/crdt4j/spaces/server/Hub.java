@@ -17,6 +17,7 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.memory.HeapBudget;
+import org.crdt4j.spaces.memory.UploadShares;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.protocol.Input;
@@ -56,6 +57,9 @@ public final class Hub implements SocketEndpoint {
     final DownloadQueue mediumDownloads;
     final DownloadQueue largeDownloads;
 
+    /** The encoded bytes of the waiting requests that no web server counts. */
+    final UploadShares waitingRequests;
+
     /** An estimate of the heap of all watches. */
     final AtomicLong watchBytes = new AtomicLong();
 
@@ -81,6 +85,7 @@ public final class Hub implements SocketEndpoint {
         HeapBudget budget = spaces.settings().budget();
         long ofAConnection = rules.maxWaitingBytes();
         mediumDownloads = new DownloadQueue(budget.mediumDownloads(ofAConnection), ofAConnection);
+        waitingRequests = spaces.settings().budget().newUploads();
         largeDownloads = new DownloadQueue(budget.largeDownloads(ofAConnection), ofAConnection);
         signer = new VersionSigner(spaces.store());
         pollSoon = SerialQueue.on(spaces.threads().connections).coalescing(this::poll);

@@ -6,6 +6,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.crdt4j.spaces.memory.Share;
+import org.crdt4j.spaces.memory.UploadShares;
 import org.crdt4j.spaces.protocol.Block;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Changes;
@@ -67,7 +69,7 @@ final class Requests {
         held = List.copyOf(blocks.keys().subList(0, Math.min(blocks.keys().size(), Frame.MAX_HELD - kept)));
     }
 
-    void begin(Frame.Sync sync) {
+    void begin(Frame.Sync sync, int uncountedBytes) {
         List<Block.Key> blocks = held;
         held = List.of();
         Watch watch = watches.of(sync.space());
@@ -86,12 +88,27 @@ final class Requests {
         attempt(watch, () -> {
             Request request = new Request(hub, watch, sync, blocks);
             admitted.put(watch, request);
+            countUntilTaken(request, uncountedBytes);
             session.keepMessageUntil(request.taken);
             var unused = request.reply.whenComplete((reply, failure) -> session.executeHereIfIdle(
                     failure == null ? () -> answer(watch, request, reply) : () -> failed(watch, failure),
                     () -> endedAfterClosing(watch, failure)));
             request.begin();
         });
+    }
+
+    /* The window limits the small requests. */
+    private void countUntilTaken(Request request, int bytes) {
+        if (UploadShares.isSmall(bytes)) {
+            return;
+        }
+        Share share = hub.waitingRequests.shareOf(bytes);
+        long part = Math.min(bytes, share.capacity());
+        if (!share.tryTake(part)) {
+            throw Exchange.Decline.later(
+                    SyncReason.Kind.SERVER_CANNOT_STORE, "too many uploads are waiting at the server");
+        }
+        var unused = request.taken.thenRun(() -> share.release(part));
     }
 
     private void endedAfterClosing(Watch watch, @Nullable Throwable failure) {

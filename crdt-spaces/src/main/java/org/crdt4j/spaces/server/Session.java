@@ -118,7 +118,7 @@ final class Session implements QueuedSession {
 
     @Override
     public void receive(byte[] message) {
-        queue.runAndWait(() -> runAndServe(() -> take(message)));
+        queue.runAndWait(() -> runAndServe(() -> take(message, message.length)));
     }
 
     /* No message is quick, since nearly all call the authenticator or the access rule. */
@@ -127,7 +127,7 @@ final class Session implements QueuedSession {
         return TAKEN.thenComposeAsync(
                 unused -> {
                     messageTaken = TAKEN;
-                    runAndServe(() -> take(message));
+                    runAndServe(() -> take(message, 0));
                     return messageTaken;
                 },
                 queue);
@@ -138,7 +138,8 @@ final class Session implements QueuedSession {
         messageTaken = taken;
     }
 
-    private void take(byte[] message) {
+    /* A web server that enqueues a message counts its bytes until it is taken. One that calls receive does not. */
+    private void take(byte[] message, int uncountedBytes) {
         allowance.spend(message.length + Allowance.FRAME);
         if (message.length > maxMessageBytes()) {
             throw new Violation(Kind.LIMIT, "a message may have " + maxMessageBytes() + " bytes");
@@ -147,10 +148,10 @@ final class Session implements QueuedSession {
         } else if (connection.queuedBytes() > QUEUED_BYTES + hub.rules.maxWaitingBytes()) {
             throw new Violation("the client does not read its answers");
         }
-        handle(Frames.decode(message));
+        handle(Frames.decode(message), uncountedBytes);
     }
 
-    private void handle(Frame frame) {
+    private void handle(Frame frame, int uncountedBytes) {
         Set<Capability> announced = capabilities == null ? Capability.announcedBy(frame) : null;
         if (key == null) {
             greet(frame);
@@ -162,7 +163,7 @@ final class Session implements QueuedSession {
             logIn(renewed.token());
         } else if (frame instanceof Frame.Sync sync) {
             allowance.spend(Allowance.REQUEST);
-            requests.begin(sync);
+            requests.begin(sync, uncountedBytes);
         } else if (frame instanceof Frame.Watch watch) {
             if (connection.queuedBytes() > QUEUED_BYTES) { // a client watches before it asks for anything
                 throw new Violation("the client does not read its answers");

@@ -20,7 +20,10 @@ public interface SocketSession {
         return false;
     }
 
-    /** Handles a binary message. While it blocks, nothing more is read from this socket. */
+    /**
+     * Handles a binary message. While it blocks, nothing more is read from this socket. The work may go on after the call; the endpoint limits
+     * the memory of such work itself.
+     */
     void receive(byte[] message);
 
     /** Ends the session. It is the last call, whichever side has closed the socket, and is never made from within a call of the connection. */
