@@ -39,8 +39,8 @@ public abstract sealed class DotSet implements DotStore<DotSet>, Reissuable<DotS
      * @param dots the dots, in any order
      */
     public static DotSet of(Dot... dots) {
-        if (dots.length == 1) {
-            return of(dots[0].replica(), dots[0].counter());
+        if (dots.length <= 1) {
+            return sorted(dots, dots.length);
         }
         Dot[] sorted = Arrays.stream(dots).sorted().distinct().toArray(Dot[]::new);
         return sorted(sorted, sorted.length);

@@ -40,6 +40,9 @@ public enum Kind {
     /** A text whose parts can have marks, such as bold and links ({@code RichText}). */
     RICH_TEXT(10);
 
+    /* values() copies its array, and each decoded field needs its kind */
+    private static final Kind[] ALL = values();
+
     private final int number;
 
     Kind(int number) {
@@ -56,7 +59,7 @@ public enum Kind {
     }
 
     static Optional<Kind> of(long number) {
-        for (Kind kind : values()) {
+        for (Kind kind : ALL) {
             if (kind.number == number) {
                 return Optional.of(kind);
             }
