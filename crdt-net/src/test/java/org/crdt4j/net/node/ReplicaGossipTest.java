@@ -38,6 +38,7 @@ final class ReplicaGossipTest {
     private final Lock lock = new ReentrantLock();
     private final Condition change = lock.newCondition();
     private Transport transport = TcpTransport.loopback();
+    private NodeTimers timers = LiveNodes.PATIENT;
 
     @AfterEach
     void closeEverything() {
@@ -54,7 +55,8 @@ final class ReplicaGossipTest {
     }
 
     private GossipNode start(Replica replica, GossipNode... seeds) {
-        GossipNode.Builder builder = LiveNodes.patient(replica)
+        GossipNode.Builder builder = GossipNode.builder(replica)
+                .timers(timers)
                 .transport(transport)
                 .random(new Random(replica.id().id()))
                 .interval(Duration.ofMillis(50), Duration.ofMillis(500))
@@ -215,6 +217,9 @@ final class ReplicaGossipTest {
 
     @Test
     void lostPushes_areMadeGood() throws Exception {
+        // Unlike TCP, this network also loses acknowledgements. A link that waits for one is replaced only after the
+        // timeout for writes.
+        timers = NodeTimers.standard();
         for (long seed = 0; seed < Scale.of(1); seed++) {
             InMemoryNetwork network = new InMemoryNetwork(new Random(seed));
             transport = network.transport();
