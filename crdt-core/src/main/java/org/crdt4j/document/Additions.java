@@ -18,24 +18,19 @@ final class Additions {
     /* whether the edits add a nested document again, by its path; other documents get a dot if they have none */
     private final Map<List<String>, Boolean> nested = new HashMap<>();
 
-    /* whether the write leaves a whole outermost record; null if that record is not known */
-    private @Nullable Boolean isWhole;
+    /* finds the field that can show a concurrent deletion; without one, the edits add the outermost record */
     private Supplier<Optional<Field>> lasting = Optional::empty;
     private Optional<Field> witness = Optional.empty();
+    private boolean isSearched;
+    private boolean addsFields;
     private int updates;
 
     void ofNested(List<Place> places, boolean isAdded) {
         places.forEach(place -> nested.put(place.names(), isAdded));
     }
 
-    /** Lets the edits add the outermost record, because they leave it whole beside a deletion. */
-    void ofWholeRecord() {
-        isWhole = true;
-    }
-
-    /** Keeps the edits from adding the outermost record, given a way to find a field that only a deletion removes. */
+    /** Keeps the edits from adding the outermost record, given a way to find its {@linkplain Remainders#witnessIn witness}. */
     void ofEditedRecord(Supplier<Optional<Field>> lastingField) {
-        isWhole = false;
         lasting = lastingField;
     }
 
@@ -46,7 +41,7 @@ final class Additions {
 
     /** Returns the field that has to show a concurrent deletion, because the edits have added other fields. */
     Optional<Field> witness() {
-        return witness;
+        return addsFields ? witness : Optional.empty();
     }
 
     /** Returns the role of the dots that an edit gives to the field at a level of its path, or null if it gives none. */
@@ -57,16 +52,20 @@ final class Additions {
         if (level < path.size() - 1) {
             isAdded = nested.isEmpty() ? isAdded : nested.getOrDefault(path.subList(0, level + 1), isAdded);
         } else {
-            isAdded |= isTouch || level > 0 || (isWhole != null ? isWhole : needsDot(parent, field));
+            isAdded |= isTouch || level > 0 || !hasWitness();
         }
-        if (isAdded && level == 0) {
-            witness = witness.or(lasting);
+        if (isAdded && level == 0 && hasWitness()) {
+            addsFields = true;
+            return KeyRole.ADDED_LATER;
         }
-        return !isAdded ? null : level == 0 && witness.isPresent() ? KeyRole.ADDED_LATER : KeyRole.WRITTEN;
+        return isAdded ? KeyRole.WRITTEN : null;
     }
 
-    /* A collection, a text or a flag that is changed by path stays beside a removal even when it is empty. */
-    private static boolean needsDot(Document parent, Field field) {
-        return parent.hasOneField() || !(field.kind().isRegister() || field.kind() == Kind.COUNTER);
+    private boolean hasWitness() {
+        if (!isSearched) {
+            witness = lasting.get();
+            isSearched = true;
+        }
+        return witness.isPresent();
     }
 }

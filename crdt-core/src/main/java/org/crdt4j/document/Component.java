@@ -317,6 +317,10 @@ final class Component {
         return kind == Kind.REGISTER ? !isNeverCleared() : optional || kind == Kind.MULTI_VALUE;
     }
 
+    Field storedField() {
+        return new Field(storedName(), field.kind());
+    }
+
     boolean excludesNull() {
         return part.excludesNull();
     }

@@ -425,12 +425,8 @@ public final class Document
         return false;
     }
 
-    boolean hasOneField() {
-        return store().size() == 1;
-    }
-
     void markSeen(Field field) {
-        markKey(field, KeyRole.SEEN);
+        markKey(field, KeyRole.SEEN, unchanged -> {});
     }
 
     /* Returns whether this is a nested document whose addition has been removed. */
@@ -460,13 +456,7 @@ public final class Document
     private Causal<DotMap<Field, KeyStore<FieldStore>>> change(
             Field field, @Nullable KeyRole role, Consumer<CausalCrdt<?, ?>> mutators) {
         Consumer<FieldObject<?, ?, ?>> change = object -> object.update(mutators);
-        if (role == null || role == KeyRole.WRITTEN) {
-            return role == null ? editKey(field, change) : updateKey(field, change);
-        }
-        return inOneDelta(() -> {
-            editKey(field, change);
-            markKey(field, role);
-        });
+        return role == null ? editKey(field, change) : markKey(field, role, change);
     }
 
     <T> Causal<DotMap<Field, KeyStore<FieldStore>>> reduceAt(List<String> names, Kind kind, Consumer<T> mutators) {

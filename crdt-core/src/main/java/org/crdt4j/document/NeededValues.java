@@ -96,7 +96,7 @@ record NeededValues(Policy<?> policy) {
     }
 
     /* Returns whether the constructor refuses an absent field of a component beside the other components of a valid record. */
-    private boolean isNeeded(Component component, Object record) {
+    boolean isNeeded(Component component, Object record) {
         Read absent = component.withoutKotlinDefault(0);
         return absent instanceof Read.Refused
                 || (absent.is(null) && component.excludesNull())

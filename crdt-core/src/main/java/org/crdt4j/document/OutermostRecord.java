@@ -63,15 +63,13 @@ final class OutermostRecord {
         if (plan.purpose == WritePlan.Purpose.TRIAL) {
             return;
         } else if (root.isVacant() || Remainders.isDeleted(root)) {
-            plan.additions.ofWholeRecord();
             if (!root.isVacant() && !plan.isEmpty()) {
                 plan.add(() -> rule.rewriteRegisters(root, ROOT));
             }
         } else if (rule.leftBy(List.of(root), before, after).isPresent()) {
-            plan.additions.ofWholeRecord();
             addNestedDocumentsAgain(after, plan);
         } else if (!plan.isEmpty()) {
-            plan.additions.ofEditedRecord(() -> new Presence(policy).lastingFieldIn(root));
+            plan.additions.ofEditedRecord(() -> rule.witnessIn(root, after));
             Optional<Field> needed = new NeededValues(policy).unchangedField(root, before, after);
             plan.afterUpdates(() -> {
                 needed.ifPresent(root::markSeen);

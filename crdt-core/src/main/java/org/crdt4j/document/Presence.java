@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.crdt4j.map.KeyRole;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +22,8 @@ record Presence(Policy<?> policy) {
     /** Lets the edits of a write add an empty field if they leave none, or if concurrent writes could each remove some of the rest. */
     void ensureIn(Document root, WritePlan plan) {
         if (policy.components().stream()
-                .anyMatch(component -> !component.mayBeCleared()
-                        && root.has(
-                                new Field(
-                                        component.storedName(),
-                                        component.field().kind()),
-                                KeyRole.WRITTEN))) {
+                .anyMatch(
+                        component -> !component.mayBeCleared() && root.has(component.storedField(), KeyRole.WRITTEN))) {
             return;
         }
         long before = removableIn(root);
@@ -73,22 +66,7 @@ record Presence(Policy<?> policy) {
 
     /** Returns whether the register of a component has to stay when the write of a record clears it. */
     boolean dependsOn(Component component, Document root) {
-        Field lasting = lastingFieldIn(root).orElse(null);
-        return (component.equals(firstRegisterIn(root)) && !hasLastingField(root))
-                || component.fieldsIn(root).anyMatch(field -> field.equals(lasting));
-    }
-
-    /** Returns a field with which the record was written, and which no write of the record removes. */
-    Optional<Field> lastingFieldIn(Document root) {
-        Stream<Component> staying = Stream.concat(
-                policy.components().stream()
-                        .filter(component -> !component.mayBeCleared())
-                        .sorted(Comparator.comparing(
-                                component -> component.withoutKotlinDefault(0).is(null))), // Kotlin chooses like Java
-                policy.components().stream().filter(Presence::isEmptiedRegister));
-        return Stream.concat(Stream.of(MARK), staying.flatMap(component -> component.fieldsIn(root)))
-                .filter(field -> root.has(field, KeyRole.WRITTEN))
-                .findFirst();
+        return component.equals(firstRegisterIn(root)) && !hasLastingField(root);
     }
 
     private static boolean isEmptiedRegister(Component component) {

@@ -4,6 +4,7 @@ package org.crdt4j.document;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.crdt4j.map.KeyRole;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +34,33 @@ record Remainders(Policy<?> policy) {
         return StoredItems.isItem(fields) ? policy.read(List.of(fields), depth) : Read.None.REMOVED;
     }
 
-    /** Returns whether a removal has taken the fields with which the outermost record was written, beside an edit. */
+    /**
+     * Returns whether the outermost record has lost all fields with which it was written, beside an edit that had a {@linkplain #witnessIn
+     * witness}. A nested document without any dot is no evidence, because the removal of that document alone leaves the same.
+     */
     static boolean isDeleted(Document root) {
-        return !root.hasWrittenField() && !root.keys().stream().allMatch(root::hasDot);
+        return !root.hasWrittenField()
+                && root.keys().stream()
+                        .anyMatch(field -> !root.hasDot(field)
+                                && (field.kind() != Kind.DOCUMENT || root.has(field, KeyRole.SEEN)));
+    }
+
+    /**
+     * Returns a field whose loss shows that the outermost record was deleted. A deletion is stored like the removal of each field, so a
+     * witness is a field that no write of the record clears, and is not the only field. Without one, an edit outlasts a deletion.
+     */
+    Optional<Field> witnessIn(Document root, Object record) {
+        List<Component> written = policy.components().stream()
+                .filter(component ->
+                        component.contentIn(record) != null && root.has(component.storedField(), KeyRole.WRITTEN))
+                .toList();
+        return written.size() < 2
+                ? Optional.empty()
+                : written.stream()
+                        .filter(component ->
+                                !component.mayBeCleared() || new NeededValues(policy).isNeeded(component, record))
+                        .findFirst()
+                        .map(Component::storedField);
     }
 
     /** Returns whether a removal has taken the addition of a nested record. */

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.ReplicaContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a key has some of its dots. An update replaces the dots that its author had seen, so two consecutive dots of one replica are never
- * on a key by chance. The length of such a run therefore tells its role. Releases up to 0.5.0 store and join these dots like any others.
+ * Why a key has some of its dots. The length of a run of dots with every second number of one replica tells its role. Such a run does not
+ * arise by chance: an update replaces its author's dots, and the copies that follow an expiry have consecutive numbers. Releases up to 0.5.0
+ * store and join these dots like any others.
  */
 @InternalApi
 public enum KeyRole {
@@ -20,7 +25,7 @@ public enum KeyRole {
     /** An edit has relied on the field without changing it. */
     SEEN(3);
 
-    final int length;
+    private final int length;
 
     KeyRole(int length) {
         this.length = length;
@@ -31,21 +36,49 @@ public enum KeyRole {
         if (key == null || key.alive().size() < length) {
             return false;
         }
-        return key.alive().size() == 1 || !dotsIn(key.alive()).isEmpty();
+        if (key.alive().size() == 1) {
+            return true;
+        }
+        boolean[] isFound = {false};
+        key.alive().forEachDot((replica, counter) -> isFound[0] |= of(replica, counter, key.alive()) == this);
+        return isFound[0];
     }
 
-    List<Dot> dotsIn(DotSet dots) {
-        return dots.dots().stream().filter(dot -> of(dot, dots) == this).toList();
+    /** Returns a new run, and adds all numbers that it takes to a context. Two unused ones separate it from an earlier dot. */
+    DotSet newRun(ReplicaContext writer, MutableCausalContext context) {
+        Dot[] run = new Dot[length];
+        for (int index = 0; index <= 2 * length; index++) {
+            Dot dot = writer.nextDot();
+            context.add(dot.replica(), dot.counter());
+            if (index > 0 && index % 2 == 0) {
+                run[index / 2 - 1] = dot;
+            }
+        }
+        return DotSet.of(run);
     }
 
-    private static KeyRole of(Dot dot, DotSet dots) {
-        long first = dot.counter();
-        while (dots.contains(dot.replica(), first - 1)) {
-            first--;
+    /** Returns some dots with a new run in the place of those that have this role. */
+    DotSet replacedIn(DotSet dots, DotSet run) {
+        List<Dot> kept = new ArrayList<>(run.dots());
+        dots.forEachDot((replica, counter) -> {
+            if (of(replica, counter, dots) != this) {
+                kept.add(new Dot(replica, counter));
+            }
+        });
+        return DotSet.of(kept.toArray(new Dot[0]));
+    }
+
+    private static KeyRole of(ReplicaId replica, long counter, DotSet dots) {
+        long first = counter;
+        while (dots.contains(replica, first - 2)) {
+            first -= 2;
         }
         int run = 1;
-        while (dots.contains(dot.replica(), first + run)) {
+        while (dots.contains(replica, first + 2L * run)) {
             run++;
+        }
+        if (dots.contains(replica, first + 1)) {
+            return WRITTEN;
         }
         return run == SEEN.length ? SEEN : run == ADDED_LATER.length ? ADDED_LATER : WRITTEN;
     }

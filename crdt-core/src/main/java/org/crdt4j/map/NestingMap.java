@@ -197,31 +197,10 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return mutate(key, mutators, Mutation.EDIT);
     }
 
-    /** Gives a key new dots in the place of those with one role, and leaves its child and its other dots as they are. */
+    /** Updates a child, and gives its key new dots with a role. Only an ordinary update replaces the dots with other roles. */
     @InternalApi
-    protected final void markKey(K key, KeyRole role) {
-        KeyStore<S> before = store().get(key);
-        DotSet aliveBefore = before == null ? DotSet.empty() : before.alive();
-        MutableCausalContext context = new MutableCausalContext();
-        List<Dot> dots = new ArrayList<>();
-        for (int index = 0; index <= role.length; index++) {
-            Dot dot = replicaContext().nextDot();
-            context.add(dot.replica(), dot.counter());
-            dots.add(dot);
-        }
-        dots.remove(0); // an unused number separates the run from an earlier dot of the key
-        DotSet fresh = DotSet.of(dots.toArray(new Dot[0]));
-        dots.addAll(aliveBefore.dots());
-        dots.removeAll(role.dotsIn(aliveBefore));
-        S empty = typeOf(key).bottomStore();
-        KeyStore<S> after =
-                new KeyStore<>(DotSet.of(dots.toArray(new Dot[0])), before == null ? empty : before.child());
-        addReplaced(aliveBefore, after.alive(), context);
-        commit(
-                store().put(key, after, owner()),
-                DotMap.touching(key, new KeyStore<>(fresh, empty.addition())),
-                context.snapshot());
-        reportKey(key, before, after);
+    protected final Causal<DotMap<K, KeyStore<S>>> markKey(K key, KeyRole role, Consumer<? super T> mutators) {
+        return mutate(key, mutators, Mutation.UPDATE, role);
     }
 
     private enum Mutation {
@@ -235,6 +214,11 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     }
 
     private Causal<DotMap<K, KeyStore<S>>> mutate(K key, Consumer<? super T> mutators, Mutation mutation) {
+        return mutate(key, mutators, mutation, KeyRole.WRITTEN);
+    }
+
+    private Causal<DotMap<K, KeyStore<S>>> mutate(
+            K key, Consumer<? super T> mutators, Mutation mutation, KeyRole role) {
         Objects.requireNonNull(key, "key");
         KeyStore<S> before = store().get(key);
         DotSet aliveBefore = before == null ? DotSet.empty() : before.alive();
@@ -257,7 +241,11 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         MutableCausalContext context = new MutableCausalContext();
         DotSet fresh = DotSet.empty();
         DotSet alive = aliveBefore;
-        if (mutation != Mutation.REDUCTION) {
+        if (role != KeyRole.WRITTEN) {
+            fresh = role.newRun(replicaContext(), context);
+            alive = role.replacedIn(aliveBefore, fresh);
+            addReplaced(aliveBefore, alive, context);
+        } else if (mutation != Mutation.REDUCTION) {
             Dot dot = replicaContext().nextDot();
             context.add(dot.replica(), dot.counter());
             if (mutation == Mutation.UPDATE) {

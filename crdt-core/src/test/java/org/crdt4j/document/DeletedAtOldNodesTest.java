@@ -34,7 +34,7 @@ final class DeletedAtOldNodesTest extends TwoWriters {
         deletion.forEach(dublin::receive);
         atOldNode("find").forEach(dublin::receive);
 
-        assertEquals(Optional.empty(), ann.find(Club.class));
+        assertEquals(Optional.empty(), ann.find(NamedClub.class));
         assertEquals(Map.of("found", false), dublin.document("answer").toMap());
     }
 

@@ -24,6 +24,7 @@ final class DeletedRecordsTest extends TwoWriters {
             Set<String> crew) {}
 
     private static final Boat GULL = new Boat("Gull", "Cork", null, Set.of());
+    private static final Boat CREWED = new Boat("Gull", "Cork", null, Set.of("Ann"));
     private static final Boat BLANK = new Boat(null, null, null, Set.of());
 
     static List<Boat> edits() {
@@ -42,7 +43,7 @@ final class DeletedRecordsTest extends TwoWriters {
     @ParameterizedTest
     @MethodSource("edits")
     void recordThatHasLostARegister_isAbsent_andNoPartOfTheNextOne(Boat edited) {
-        bothHave(GULL);
+        bothHave(CREWED);
         ann.delete();
         bob.write(edited);
         assertFound(null);
@@ -84,13 +85,23 @@ final class DeletedRecordsTest extends TwoWriters {
         assertFound(new Boat(null, null, null, Set.of("Bob")));
     }
 
+    @ParameterizedTest
+    @MethodSource("edits")
+    void removalOfAllNullableFieldsByPath_isNoDeletion(Boat edited) {
+        bothHave(GULL);
+        ann.update(it -> List.of("name", "port").forEach(name -> it.at(name).remove()));
+        bob.write(edited);
+
+        assertFound(new Boat(null, "Vigo".equals(edited.port()) ? "Vigo" : null, edited.flag(), edited.crew()));
+    }
+
     @Test
-    void assignmentByPath_leavesNoRecord() {
+    void assignmentByPath_outlastsTheDeletion() {
         bothHave(GULL);
         ann.delete();
         bob.update(it -> it.at("port").assign("Vigo"));
 
-        assertFound(null);
+        assertFound(new Boat(null, "Vigo", null, Set.of()));
     }
 
     @Test
@@ -106,7 +117,7 @@ final class DeletedRecordsTest extends TwoWriters {
     @ParameterizedTest
     @MethodSource("edits")
     void restore_bringsBackTheRecordAndItsAbsence(Boat edited) {
-        bothHave(GULL);
+        bothHave(CREWED);
         ann.delete();
         bob.write(edited);
         Replica whole = RemovedRecordsTest.copyOf(madrid);

@@ -75,7 +75,11 @@ final class RecordCorrections {
         List<String> remainders = records.keySet().stream()
                 .filter(path -> shown.containsKey("json" + path) && isRemovedBesideAnEdit(path))
                 .toList();
-        List<String> halves = remainders.stream().filter(this::lacksARegister).toList();
+        /* An edit within a nested document leaves no evidence of a deletion. A shop that is found has to equal the released one. */
+        boolean isShopFound = SHOP.equals(records.get("")) && today.containsKey("find");
+        List<String> halves = remainders.stream()
+                .filter(path -> lacksARegister(path) && !(path.isEmpty() && isShopFound))
+                .toList();
         if (REFUSED.equals(shown.get("find")) && halves.stream().anyMatch(path -> RECEIPT.equals(records.get(path)))) {
             correct("unreadable document", () -> show(""));
         }
@@ -155,6 +159,7 @@ final class RecordCorrections {
             records.forEach((inner, model) -> {
                 if (inner.startsWith(path) && shown.containsKey(view + inner)) {
                     model.others.forEach((name, empty) -> shown.putIfAbsent(view + inner + "/" + name, empty));
+                    model.registers.forEach((name, empty) -> shown.putIfAbsent(view + inner + "/" + name, empty));
                 }
             });
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.document.Kind;
@@ -29,12 +31,14 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three replicas edit, remove and add records again. The document is always readable and writable, each shown register has a value that
- * some replica has written there, and only a deletion makes the outermost record absent.
+ * some replica has written there, and only a deletion makes the outermost record absent. If the stored fields cannot prove a
+ * deletion, the outermost record has defaults for what the deletion took.
  */
 @Tag("slow")
 final class RemovalLawTest {
@@ -91,10 +95,38 @@ final class RemovalLawTest {
     @ParameterizedTest
     @ValueSource(classes = {Hall.class, Row.class, Card.class, Wall.class, Desk.class, Nook.class})
     void randomHistories(Class<? extends Record> type) {
+        forEachSeed(type, (run, seed) -> run.play(seed % 3 != 0, false));
+    }
+
+    record Locker(String owner, int number, int floor, Optional<String> code, Set<String> keys) {}
+
+    @Test
+    void recordWithAWitness_isWholeOrAbsent() {
+        forEachSeed(Locker.class, (run, seed) -> run.play(true, true));
+    }
+
+    record Contact(
+            @Nullable String phone,
+            @Nullable String mail,
+            @Nullable String city) {}
+
+    record Pin(Optional<String> text, Set<String> tags) {}
+
+    record Board(@Nullable String title, Optional<Pin> pin) {}
+
+    record Book(@Nullable String title, @MergeByKey Map<Integer, Contact> contacts, Optional<Contact> owner) {}
+
+    @ParameterizedTest
+    @ValueSource(classes = {Contact.class, Pin.class, Board.class, Book.class, Nook.class})
+    void clearedFieldsOfSparseRecords_areNoRemoval(Class<? extends Record> type) {
+        forEachSeed(type, (run, seed) -> run.playWithClears());
+    }
+
+    private static void forEachSeed(Class<? extends Record> type, ObjIntConsumer<Run<?>> history) {
         for (int seed = 0; seed < 60 * Integer.getInteger("crdt4j.scale", 1); seed++) {
             Run<?> run = new Run<>(type, new Random(new SplittableRandom(seed).nextLong()));
             try {
-                run.play(seed % 3 != 0);
+                history.accept(run, seed);
             } catch (RuntimeException | AssertionError failure) {
                 throw new AssertionError(
                         "seed " + seed + ": " + failure + "\n" + String.join("\n", run.steps), failure);
@@ -125,7 +157,7 @@ final class RemovalLawTest {
             }
         }
 
-        void play(boolean deletes) {
+        void play(boolean deletes, boolean hasWitness) {
             write(replicas.get(0), type.cast(shape.random(random, 0)));
             replicas.forEach(to -> send(replicas.get(0), to));
             for (int step = 0; step < 30; step++) {
@@ -136,6 +168,9 @@ final class RemovalLawTest {
                 } else if (choice == 7 && deletes) {
                     steps.add(replica.name() + " deletes");
                     replica.document("it").delete();
+                    if (!hasWitness) {
+                        forEachRegister("", replica.document("none").read(type), written::add);
+                    }
                 } else if (choice == 8) {
                     write(replica, pick(records));
                 } else {
@@ -149,6 +184,40 @@ final class RemovalLawTest {
                 assertEquals(find(replicas.get(0)), find(replica));
             }
             write(replicas.get(0), records.get(0));
+        }
+
+        void playWithClears() {
+            write(replicas.get(0), type.cast(shape.random(random, 0)));
+            clear(replicas.get(0));
+            replicas.forEach(to -> send(replicas.get(0), to));
+            for (int step = 0; step < 20; step++) {
+                Replica replica = pick(replicas);
+                switch (random.nextInt(3)) {
+                    case 0 -> send(pick(replicas), replica);
+                    case 1 -> clear(replica);
+                    default -> find(replica).ifPresent(record -> edit(replica, record));
+                }
+                ReplicatedDocument document = replica.document("it");
+                assertEquals(document.exists(), find(replica).isPresent(), () -> "it has " + document.toMap());
+            }
+        }
+
+        /* Clears a component that can be null. Releases up to 0.4.0 write a null like a removal by path. */
+        private void clear(Replica replica) {
+            ReplicatedDocument document = replica.document("it");
+            String name = pick(RecordType.of(type).parts().stream()
+                    .filter(part -> part.genericType().getTypeName().matches("java.lang.String|java.util.Optional.*"))
+                    .map(RecordPart::name)
+                    .toList());
+            boolean isByPath = random.nextBoolean();
+            steps.add(replica.name() + " clears " + name + (isByPath ? " by path" : " in JSON"));
+            if (isByPath) {
+                document.update(it -> it.at(name).remove());
+            } else {
+                Map<String, @Nullable Object> cleared = new HashMap<>(document.toMap());
+                cleared.put(name, null);
+                document.write(document.toMap(), cleared);
+            }
         }
 
         private <T> T pick(List<T> all) {
