@@ -101,6 +101,9 @@ final class RecordCorrections {
                     /* JSON does not show what is left of an item, so only the event shows that it was cleared. */
                     shown.replace("outcome", "no event", "event".equals(today.get("outcome")) ? "event" : "no event");
                 }
+                if (isShopFound && isRemovedBesideAnEdit("") && "event".equals(shown.get("outcome"))) {
+                    dropClearedCollections(today);
+                }
             });
         }
         return shown;
@@ -133,6 +136,18 @@ final class RecordCorrections {
     private boolean lacksARegister(String path) {
         return records.get(path).registers.keySet().stream()
                 .anyMatch(name -> !shown.containsKey("json" + path + "/" + name));
+    }
+
+    /* After a deletion, only its remainders have kept a collection. A record without any field is stored as one null. */
+    private void dropClearedCollections(Map<String, String> today) {
+        for (String collection : List.of("json/customers", "json/receipts", "json/tasks")) {
+            if (below(collection).isEmpty() && !today.containsKey(collection)) {
+                shown.remove(collection);
+            }
+        }
+        if (below("json").isEmpty()) {
+            shown.put("json/title", "null");
+        }
     }
 
     private void dropEmptiedMaps(Map<String, String> today) {
