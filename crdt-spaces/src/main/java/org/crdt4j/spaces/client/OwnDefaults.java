@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.client;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,10 +30,16 @@ final class OwnDefaults {
 
     private OwnDefaults() {}
 
-    /** Whether work that was set aside would give an object of a space a second initial content. */
-    static boolean hasRival(LoadedSpace loaded, List<byte[]> work) {
+    /**
+     * Whether work that was set aside would give an object of a space a second initial content. An unsent note that the device has skipped the
+     * object is no such content.
+     */
+    static boolean hasRival(LoadedSpace loaded, VersionVector confirmed, List<byte[]> work) {
         VersionVector present = loaded.replica().version();
-        Set<Long> initialised = InitialContent.objectsOf(present);
+        Set<Long> initialised = new HashSet<>(InitialContent.objectsOf(confirmed));
+        present.origins().stream()
+                .filter(InitialContent::isContent)
+                .forEach(origin -> initialised.add(InitialContent.objectOf(origin)));
         List<byte[]> plain = work.stream()
                 .filter(message -> message[0] == Codec.FORMAT_VERSION)
                 .toList();

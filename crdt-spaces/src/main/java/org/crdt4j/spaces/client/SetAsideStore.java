@@ -449,7 +449,7 @@ final class SetAsideStore {
             if (work.generation() >= 0 && work.generation() != generation) {
                 SyncReason reason = work.generation() < generation ? Reasons.DELETED : Reasons.RESTORED;
                 giveUp(work, reason);
-            } else if (OwnDefaults.hasRival(loaded, Entries.unpack(changes))) {
+            } else if (OwnDefaults.hasRival(loaded, track.cursor.signed().version(), Entries.unpack(changes))) {
                 giveUp(work, OwnDefaults.RIVAL);
             } else if (loaded.replica().version().covers(work.base())) {
                 OwnDefaults.claimAgain(client, loaded, Entries.unpack(changes));

@@ -191,6 +191,22 @@ final class SetAsideTest {
     }
 
     @Test
+    void revokedWorkReturnsIfItsObjectWasWrittenAndInitialisedAgainWithoutAccess() {
+        bobWorksOffline();
+        bob.space("job").initialize(tx -> tx.set("tools").add("brush"));
+        stored(bob.space("job"), () -> bob.space("job").set("tools").add("roller"));
+        revoke();
+        bob.space("job").set("tools").add("tape");
+        bob.space("job").initialize(tx -> tx.set("tools").add("brush"));
+        grant(Access.WRITE);
+
+        until(() -> bob.spaces().sync().setAside().isEmpty());
+        bob.synced("job");
+        assertServerHasBoth();
+        assertEquals(Set.of("brush", "roller", "tape"), server.space("job").set("tools").snapshot());
+    }
+
+    @Test
     void revokedWorkStaysAsideIfTheServerHasGotOtherInitialContent() {
         bobWorksOffline();
         bob.space("job").initialize(tx -> tx.text("plan").append("Plan:"));
