@@ -77,7 +77,7 @@ public final class UnsentState {
         UnsentQueue.Log whole = log.get();
         return messages.divide(messages.read(whole.messages(), whole.replacements()), confirmed)
                 .map(divided -> {
-                    try (Replica copy = queue.read(objects, divided.confirmed(), whole.settings())) {
+                    try (Replica copy = queue.read(objects, withWithdrawals(divided), whole.settings())) {
                         List<byte[]> parts = ReplicaHost.of(copy)
                                 .sending()
                                 .upload(
@@ -92,6 +92,20 @@ public final class UnsentState {
                                         .toList()));
                     }
                 });
+    }
+
+    /* A snapshot may have initial content that the device has given up since, and that no rule has accepted. */
+    private static List<Message> withWithdrawals(QueueLog.Parts log) {
+        Set<ReplicaId> withdrawals = new HashSet<>();
+        log.confirmed().stream()
+                .flatMap(message -> PushJoin.headerOf(message).origins().stream())
+                .filter(InitialContent::isContent)
+                .forEach(content -> withdrawals.add(InitialIds.withdrawalOf(content)));
+        List<Message> all = new ArrayList<>(log.confirmed());
+        log.unsent().stream()
+                .filter(push -> withdrawals.contains(push.origin()))
+                .forEach(all::add);
+        return all;
     }
 
     private Stream<Message.AnyPush> pushesIn(List<byte[]> some) {

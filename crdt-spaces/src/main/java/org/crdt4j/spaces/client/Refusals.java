@@ -183,6 +183,10 @@ record Refusals(
      * entries of other objects come before refused initial content: the next upload shows whether the rule still refuses that.
      */
     private Outcome setAsideSingly(Backlog backlog) {
+        VersionVector dropped = backlog.droppedContent();
+        if (named.stream().anyMatch(each -> !Collections.disjoint(each.events().origins(), dropped.origins()))) {
+            return Outcome.TAKEN; // the answer has replaced the refused initial content, so the next upload differs
+        }
         List<Entry> all = backlog.all();
         Map<Entry, SyncReason> refused = new LinkedHashMap<>();
         EntryIndex index = new EntryIndex(all);

@@ -186,7 +186,6 @@ final class UploadParts {
     }
 
     private UploadPlan parts(boolean isOutOfOrder) {
-        boolean bringsBackOnly = !server.covers(backlog.confirmed) && backlog.hasNoContent();
         Set<ReplicaId> included = isOutOfOrder ? heldOnChangedObjects(new HashSet<>()) : new HashSet<>();
         VersionVector from = from(included).join(backlog.droppedContent());
         boolean wantsAsMade = client.connection.supports(Capability.RULE) || track.form == UploadForm.AS_MADE;
@@ -207,6 +206,8 @@ final class UploadParts {
         if (!isAsMade && (isState || backlog.waiting.isEmpty()) && longest > client.connection.maxMessageBytes()) {
             return refused(tooLarge(client, longest));
         }
+        /* The rule has not accepted the held-back changes that a state includes. */
+        boolean bringsBackOnly = !server.covers(backlog.confirmed) && backlog.hasNoContent() && included.isEmpty();
         Set<ReplicaId> due = isState || !included.isEmpty() ? Set.of() : track.heldBack.due(backlog);
         List<byte[]> attempt = due.isEmpty() ? List.of() : asMade(backlog.without(due));
         if (attempt.isEmpty() && !due.isEmpty() && parts.isEmpty()) { // an entry needs several messages

@@ -43,6 +43,9 @@ final class Exchange {
     private static final int MAX_NEW_IDENTITIES = 16_384;
     private static final long MAX_UNCONFIRMED_BYTES = 16 << 20;
 
+    /* Removals may follow the last lost event for so long. Without a limit, one restore would free a changed client from the rule for good. */
+    private static final int REMOVALS_TICKS = 10 * 60 * EndpointSettings.TICKS_A_SECOND;
+
     /** Ends a request without a state. */
     static final class Decline extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -90,7 +93,7 @@ final class Exchange {
     private final String space;
     private final boolean bringsBackOnly;
     private final boolean isAsMade;
-    private final boolean followsBringingBack;
+    private final long bringsBackUntil;
     private final @Nullable List<List<String>> linked;
 
     /* for each identity of which the rule has refused a change, the first event that the server lacked */
@@ -114,8 +117,8 @@ final class Exchange {
         bringsBackOnly = session.takeBringsBack(space);
         isAsMade = session.takeAsMade(space);
         linked = session.takeLinked(space);
-        followsBringingBack = watch.isBringingBack;
-        watch.isBringingBack = false;
+        bringsBackUntil = watch.bringsBackUntil;
+        watch.bringsBackUntil = 0;
     }
 
     /** Checks the access of a request, in the queue of the session. It does not use the space. */
@@ -254,8 +257,10 @@ final class Exchange {
         VersionVector reported = Objects.requireNonNull(watch.reported);
         boolean hasLostEvents = reach.origins().stream()
                 .anyMatch(origin -> reported.get(origin) < Math.min(reach.get(origin), vouched.get(origin)));
-        watch.isBringingBack = bringsBackOnly && (hasLostEvents || followsBringingBack);
-        return watch.isBringingBack ? reach : vouched;
+        if (bringsBackOnly) {
+            watch.bringsBackUntil = hasLostEvents ? hub.now() + REMOVALS_TICKS : bringsBackUntil;
+        }
+        return hub.now() < watch.bringsBackUntil ? reach : vouched;
     }
 
     private boolean isAccepted(VersionVector version, List<Frame.RefusedEvents> refused) {

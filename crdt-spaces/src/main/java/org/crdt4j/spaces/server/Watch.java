@@ -50,8 +50,8 @@ final class Watch {
     /** The writers of whom the server has had more than it has now. */
     Set<ReplicaId> lost = Set.of();
 
-    /** Whether the last request was a part of an upload that has only what the server has lost. */
-    boolean isBringingBack;
+    /** The tick until which the next request may continue an upload of what the server has lost; 0 if the last one was no part of that. */
+    long bringsBackUntil;
 
     /** The {@linkplain UploadFences fence} of the device as this connection knows it; null if there is none. */
     byte @Nullable [] fence;

@@ -63,10 +63,18 @@ final class HostileClientTest {
 
     private final class Raw implements SocketConnection {
         final BlockingQueue<Frame> received = new LinkedBlockingQueue<>();
-        final SocketSession session = server.endpoint().open(Handshake.of("/", Map.of(), null), this);
+        final SocketSession session;
         final AtomicLong unread = new AtomicLong();
         volatile boolean reads = true;
         volatile String farewell;
+
+        Raw() {
+            this(server);
+        }
+
+        Raw(Server target) {
+            session = target.endpoint().open(Handshake.of("/", Map.of(), null), this);
+        }
 
         Raw logIn() {
             say(new Frame.Hello(Frame.VERSION, KEY, "eve"));
@@ -218,6 +226,33 @@ final class HostileClientTest {
         assertTrue(eve.next(Frame.State.class).keepsSigned());
         session.receive(Frames.encode(new Frame.Sync("list", null, false, NOTHING, upload(anns, "milk", "more"))));
         assertEquals(Frame.Verdict.REFUSED, eve.next(Frame.State.class).verdict());
+    }
+
+    @Test
+    void theRuleJudgesWhatAClientClaimsToBringBackBeforeOrLongAfterALostEvent() {
+        Store backup = Devices.backup(database);
+        done(ann.space("list").sync().confirm(() -> add(ann.space("list"), "milk")));
+        Frame.State state = new Raw().logIn().ask("list", SignedVersion.NONE);
+        Server restored = devices.server(
+                backup, builder -> builder, endpoint -> endpoint.rule((user, upload) -> Verdict.refuse("no")));
+        Raw eve = new Raw(restored).logIn();
+        eve.ask("list", new SignedVersion(0, versionIn(state), state.signature()));
+
+        assertEquals(Frame.Verdict.REFUSED, bringBack(eve, KEY.identity("list", 1)));
+        assertEquals(
+                Frame.Verdict.WRITABLE,
+                bringBack(eve, versionIn(state).origins().get(0)));
+        for (int step = 1; step <= 40; step++) {
+            restored.tick(Duration.ofSeconds(15));
+            assertEquals(
+                    step < 40 ? Frame.Verdict.WRITABLE : Frame.Verdict.REFUSED,
+                    bringBack(eve, KEY.identity("list", step)));
+        }
+    }
+
+    private static Frame.Verdict bringBack(Raw client, ReplicaId writer) {
+        client.say(new Frame.BringsBack("list"));
+        return client.upload("list", upload(writer, "milk")).verdict();
     }
 
     @Test

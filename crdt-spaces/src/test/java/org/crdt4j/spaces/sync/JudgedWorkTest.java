@@ -251,6 +251,53 @@ final class JudgedWorkTest {
         }
     }
 
+    @Test
+    void defaultsThatADeviceHasGivenUpAreNotBroughtBack() {
+        Store backup = Devices.backup(database);
+        rule = (user, upload) -> refuseIf(upload.after().set("tools").contains("forbidden"));
+        Device ann =
+                signedInAfter(space -> space.initialize(tx -> tx.set("tools").add("forbidden")));
+        ann.goOnline();
+        Line.until(() -> server.endpoint().refusals().get(SyncReason.Kind.RULE) >= 2);
+        ann.goOffline("s");
+        office.initialize(tx -> tx.set("tools").add("brush"));
+        Processes.done(office.confirm(() -> {}));
+        ann.goOnline();
+        assertEquals(Set.of("brush"), ann.synced("s").set("tools").snapshot());
+        Processes.done(office.confirm(() -> office.set("tools").add("tape")));
+        ann.synced("s");
+        ann.goOffline("s");
+        Server restored = serverOf(backup);
+        rule = (user, upload) -> refuseIf(upload.before().set("tools").contains("forbidden"));
+        ann.cable().leadTo(restored.endpoint());
+
+        assertEquals(List.of(), workAfterSync(ann));
+        assertEquals(Set.of("brush", "tape"), restored.space("s").set("tools").snapshot());
+    }
+
+    @Test
+    void aRefusalOfDefaultsCostsNothingIfItComesWithTheContentOfTheServer() {
+        CompletableFuture<Void> asked = new CompletableFuture<>();
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        rule = (user, upload) -> {
+            asked.complete(null);
+            written.join();
+            return refuseIf(upload.after().set("tools").contains("forbidden"));
+        };
+        Device ann = offlineDevice();
+        Space space = ann.space("s");
+        space.initialize(tx -> tx.set("tools").add("forbidden"));
+        var valid = space.sync().confirm(() -> space.set("tools").add("tape"));
+        ann.goOnline();
+        Processes.done(asked);
+        office.initialize(tx -> tx.set("tools").add("brush"));
+        written.complete(null);
+
+        Processes.done(valid);
+        assertEquals(List.of(), space.sync().setAside());
+        assertEquals(Set.of("brush", "tape"), office.set("tools").snapshot());
+    }
+
     private Device signedInAfter(Consumer<Space> use) {
         MemoryStore file = new MemoryStore();
         try (Spaces alone = Spaces.builder("ann").store(file).open()) {

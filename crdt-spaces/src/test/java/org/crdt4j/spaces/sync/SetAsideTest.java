@@ -203,7 +203,9 @@ final class SetAsideTest {
         until(() -> bob.spaces().sync().setAside().isEmpty());
         bob.synced("job");
         assertServerHasBoth();
-        assertEquals(Set.of("brush", "roller", "tape"), server.space("job").set("tools").snapshot());
+        assertEquals(
+                Set.of("brush", "roller", "tape"),
+                server.space("job").set("tools").snapshot());
     }
 
     @Test
