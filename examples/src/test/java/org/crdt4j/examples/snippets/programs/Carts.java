@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: time-to-live
 import java.time.Duration;
 import org.crdt4j.replica.Replica;
 
 public class Carts {
     public static void main(String[] arguments) {
+        // snippet: time-to-live
         try (Replica shop =
                 Replica.builder("shop").timeToLive("cart/", Duration.ofDays(30)).open()) {
             // The cart is deleted 30 days after its last change.
@@ -17,6 +17,6 @@ public class Carts {
             shop.expire(); // removes what is due; a node or a space calls this by itself
             System.out.println(shop.names().size() + " objects"); // prints 2 objects
         }
+        // end
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: rule-whole
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import org.crdt4j.spaces.sync.SetAsideWork;
 import org.crdt4j.spaces.sync.UploadRule;
 
 public class ProtectedPrice {
+    // snippet: rule-whole
     public record Job(String title, long price) {}
 
     static SpaceEndpoint endpoint(Spaces spaces) {
@@ -25,6 +25,7 @@ public class ProtectedPrice {
                 .rule(UploadRule.readOnly("job/", Job.class, "price"))
                 .build();
     }
+    // end
 
     static void editAtTheDevice(Space space) {
         space.sync().synced().join();
@@ -60,4 +61,3 @@ public class ProtectedPrice {
         }
     }
 }
-// end

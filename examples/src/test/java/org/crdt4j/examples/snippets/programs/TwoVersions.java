@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: records-two-versions
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.Replica;
 
 public class TwoVersions {
+    // snippet: records-two-versions
     // In an application, these are two versions of one record.
     record OldJob(String site, int floor) {}
 
@@ -17,6 +17,7 @@ public class TwoVersions {
             .renamed("site", "location")
             .added("priority", 3) // what the new version reads in old data
             .removed("floor", -1); // what the old version reads in new data
+    // end
 
     public static void main(String[] arguments) {
         Codec codec = Codec.builder().register(Job.class, 100, JOB).build();
@@ -34,4 +35,3 @@ public class TwoVersions {
         }
     }
 }
-// end
