@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.platform.Logger.Level;
@@ -77,8 +78,12 @@ final class Round {
             VersionVector server = track.server;
             track.retries.liftIfDue(track);
             if (server != null && track.phase() instanceof Phase.Idle) {
-                plan(server);
+                CompletableFuture<Void> step = plan(server);
                 drops = track.drops.get();
+                if (step != null) { // the work of a further step would name events that a crash can still lose
+                    after(step, this::begin);
+                    return;
+                }
             }
             boolean needsVersion = track.server == null && track.hasUnsent() && !track.isDenied;
             if (track.isOutdated || needsVersion || track.isUploading() || track.receipts.hasCovered()) {
@@ -89,8 +94,9 @@ final class Round {
         });
     }
 
-    /* finds out what the server lacks */
-    private void plan(VersionVector server) {
+    /* Finds out what the server lacks. If it has to change the queue first, it returns the commit of that change instead. */
+    private @Nullable CompletableFuture<Void> plan(VersionVector server) {
+        AtomicReference<@Nullable CompletableFuture<Void>> step = new AtomicReference<>();
         long edits = track.edits.get();
         track.retries.triedEdits = edits;
         track.retries.triedFrom = server;
@@ -102,7 +108,12 @@ final class Round {
             if (track.mayWrite && OwnDefaults.needsNewerServer(client, server, version)) {
                 track.refuse(OwnDefaults.OLD_SERVER);
             } else if (track.mayWrite) {
-                upload[0] = UploadParts.plan(track, loaded, server);
+                Optional<UploadPlan> plan = UploadParts.plan(track, loaded, server);
+                if (plan.isEmpty()) {
+                    step.set(loaded.confirmation());
+                    return false;
+                }
+                upload[0] = plan.get();
                 track.retries.triedEdits = upload[0].edits();
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(Reasons.READ_ONLY);
@@ -126,6 +137,7 @@ final class Round {
                 client.cursors.save(track); // without the generation, a restart might upload into a recreated space
             }
         }
+        return step.get();
     }
 
     private void ask() {

@@ -75,17 +75,14 @@ final class UploadParts {
                         + client.connection.maxMessageBytes());
     }
 
-    /** Returns what a server with some version lacks. It may refuse the track instead, and then returns no parts. */
-    static UploadPlan plan(Track track, LoadedSpace loaded, VersionVector server) {
-        Optional<UploadPlan> plan = Optional.empty();
-        while (plan.isEmpty()) {
-            plan = ReplicaHost.of(loaded.replica())
-                    .atomically(() -> new UploadParts(track, loaded, server).tryToPlan());
-        }
-        return plan.get();
+    /**
+     * Returns what a server with some version lacks, or nothing if it has changed the queue first. It may refuse the track instead, and then
+     * returns no parts.
+     */
+    static Optional<UploadPlan> plan(Track track, LoadedSpace loaded, VersionVector server) {
+        return ReplicaHost.of(loaded.replica()).atomically(() -> new UploadParts(track, loaded, server).tryToPlan());
     }
 
-    /* Returns nothing if it has changed the queue. The log shows that only once the lock of the replica is free. */
     private Optional<UploadPlan> tryToPlan() {
         ReissueStep.dropUnfinished(backlog);
         HeldBack.giveUpMissing(backlog);
