@@ -14,12 +14,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.spaces.memory.Share;
+import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.spaces.sync.Verdict;
 import org.junit.jupiter.api.AfterEach;
@@ -249,6 +252,27 @@ final class WaitingUploadsTest {
 
         done(upload(devices.device("bob", server).space("bob"), 1, PHOTO_BYTES));
         assertOnlyTheStockWaits(ann, stock);
+    }
+
+    @Test
+    void requestWhoseAccessEndsWhileItWaits_getsNoState() {
+        Device ann = devices.device("ann", server);
+        beginLongUpdate("stock");
+        ann.space("stock").counter("n").increment(); // the first request for a space has no upload
+        until(() -> hasFrame(ann, frame -> frame instanceof Frame.Sync));
+        tickUntil(upload(ann.space("orders"), 1, 10)::isDone);
+
+        devices.access.put("ann stock", Access.NONE);
+        released.complete(null);
+
+        tickUntil(() -> hasFrame(ann, new Frame.Declined("stock", Frame.Why.NO_ACCESS)::equals));
+        assertFalse(hasFrame(
+                ann,
+                frame -> frame instanceof Frame.State state && state.space().equals("stock")));
+    }
+
+    private static boolean hasFrame(Device device, Predicate<Frame> wanted) {
+        return device.cable().frames.stream().anyMatch(wanted);
     }
 
     @Test

@@ -27,6 +27,7 @@ final class Request {
 
     final Exchange exchange;
     final Delivery delivery;
+    final boolean hasUpload;
 
     private final Hub hub;
     private final Watch watch;
@@ -45,6 +46,7 @@ final class Request {
     Request(Hub hub, Watch watch, Frame.Sync sync, List<Block.Key> held) {
         this.hub = hub;
         this.watch = watch;
+        hasUpload = sync.upload().length > 0;
         frame = new AtomicReference<>(sync);
         queue = SerialQueue.on(task -> watch.session.steps.add(watch.space, task));
         turn = new UploadTurn(hub.spaces, sync.upload().length);

@@ -224,10 +224,12 @@ final class Requests {
         }
     }
 
-    /* Access may have ended since the request. An answer without changes, such as the confirmation of an upload, shows no content. */
+    /* Access may have ended since the request. An upload is still confirmed then, if its answer shows no content. */
     private void sendNext(Watch watch, Answer answer) {
         boolean hasContent = answer.first instanceof Frame.State state && state.totalBytes() > 0;
-        if (hasContent && session.access(watch.space) == Access.NONE) {
+        Request request = admitted.get(watch);
+        boolean onlyConfirms = !hasContent && request != null && request.hasUpload;
+        if (!onlyConfirms && session.access(watch.space) == Access.NONE) {
             throw new Exchange.Decline(Frame.Why.NO_ACCESS);
         }
         session.send(answer.hasBegun ? new Frame.More(watch.space, answer.rest.take(CHUNK_BYTES)) : answer.first);
