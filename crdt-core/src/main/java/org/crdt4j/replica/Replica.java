@@ -131,7 +131,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final UnconfirmedEvents unconfirmed;
     private final Succession succession;
     private final Automation automation;
-    private final ListenerCalls listenerCalls;
     private final Assemblies assemblies;
     private final ObjectLookup lookup;
 
@@ -213,7 +212,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
 
         succession = new Succession(retirement, automation);
-        listenerCalls = new ListenerCalls(replicaLock.calls);
 
         restore(builder.storage);
         expiry.opened(builder.maxSkew);
@@ -899,7 +897,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /** {@return the threads that call the listeners, and whether they keep up} */
     public ListenerCalls listenerCalls() {
-        return listenerCalls;
+        return new ListenerCalls(replicaLock.calls);
     }
 
     /**

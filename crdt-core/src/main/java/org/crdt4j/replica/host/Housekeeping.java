@@ -38,7 +38,7 @@ public final class Housekeeping {
 
     /** Returns an estimate of the heap that reads of records have kept since the last call. */
     public long takeKeptBytes() {
-        return state.keptBytes().get() == 0 ? 0 : state.keptBytes().getAndSet(0);
+        return state.takeKeptBytes();
     }
 
     /** Frees the records that reads have kept. Visits all objects, under the lock. */

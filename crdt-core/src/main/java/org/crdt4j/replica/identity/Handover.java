@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.BoundedCounter;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.ReplicaState;
@@ -66,10 +67,10 @@ public final class Handover implements Upkeep {
     private final Supplier<ReplicaId> identities;
     private final boolean takesPart;
     private final InternalSet<Turn> handedOver;
-    private final HandoverNotes notes;
+    private @Nullable HandoverNotes notes;
 
     /* identities that this replica has never used, and no other will */
-    private final List<ReplicaId> unused = new ArrayList<>(0);
+    private List<ReplicaId> unused = Collections.emptyList();
 
     /* the last of those, null if this replica still has its initial identity */
     private @Nullable ReplicaId name;
@@ -102,7 +103,6 @@ public final class Handover implements Upkeep {
         this.identities = identities;
         this.takesPart = takesPart;
         this.handedOver = new InternalSet<>(state.objects(), OBJECT, Turn::parse);
-        this.notes = new HandoverNotes(state.objects(), OBJECT);
     }
 
     /* An identity that was handed over. While it waits for a newcomer, it names its last user: that replica has left, even if peers only now learn
@@ -212,9 +212,9 @@ public final class Handover implements Upkeep {
         update(set -> {
             giveUnused(set, heir, turns);
             turns.stream().filter(turn -> turn.identity.equals(own)).forEach(turn -> set.remove(turn.toText()));
-            set.add(new Turn(own, livesBefore + 1, heir, self(), notes.hasLoans(own)).toText());
+            set.add(new Turn(own, livesBefore + 1, heir, self(), notes().hasLoans(own)).toText());
             if (forwarded != null) {
-                notes.used(set, own, forwarded, livesBefore + 1);
+                notes().used(set, own, forwarded, livesBefore + 1);
             }
         });
         unused.remove(forwarded);
@@ -255,7 +255,7 @@ public final class Handover implements Upkeep {
                 update(set -> {
                     putDown(set, turns);
                     replace(set, putDown(turn), putDown(turn).lent());
-                    notes.lent(set, identity, state.id(), last);
+                    notes().lent(set, identity, state.id(), last);
                 });
             }
         });
@@ -280,7 +280,7 @@ public final class Handover implements Upkeep {
      * @param includesGiven whether to include those that a successor has, or may have, without having made an event
      */
     public Set<ReplicaId> ended(boolean includesGiven) {
-        Set<ReplicaId> ended = new HashSet<>(notes.users().keySet());
+        Set<ReplicaId> ended = new HashSet<>(notes().users().keySet());
         VersionVector clock = handedOver.clock();
         for (Turn turn : handedOver.elements()) {
             if ((turn.waits() || includesGiven)
@@ -305,7 +305,7 @@ public final class Handover implements Upkeep {
         List<Turn> turns = handedOver.elements();
         return !isMine(newcomer, turns)
                 && state.received().max(newcomer) == 0
-                && !notes.users().containsKey(newcomer)
+                && !notes().users().containsKey(newcomer)
                 && turns.stream().noneMatch(turn -> turn.isAbout(newcomer));
     }
 
@@ -321,12 +321,20 @@ public final class Handover implements Upkeep {
         update(set -> {
             putDown(set, turns);
             replace(set, given, given.ownedBy(newcomer, null));
-            notes.gave(set, given.identity, self());
+            notes().gave(set, given.identity, self());
         });
         return true;
     }
 
     /** Passes an identity on or adopts one, if that has become possible. */
+    /* Most replicas never hand over, and a process may hold very many. */
+    private HandoverNotes notes() {
+        if (notes == null) {
+            notes = new HandoverNotes(state.objects(), OBJECT);
+        }
+        return notes;
+    }
+
     @Override
     public void afterMessage() {
         takeOver();
@@ -344,7 +352,7 @@ public final class Handover implements Upkeep {
         if (own.equals(inherited)
                 && !state.received().isRetired(own)
                 && handedOver.elements().stream().noneMatch(turn -> turn.identity.equals(own))) {
-            update(set -> set.add(new Turn(own, livesBefore, self(), null, notes.hasLoans(own)).toText()));
+            update(set -> set.add(new Turn(own, livesBefore, self(), null, notes().hasLoans(own)).toText()));
         }
     }
 
@@ -369,7 +377,7 @@ public final class Handover implements Upkeep {
         if (!useless.isEmpty()) {
             update(set -> useless.forEach(turn -> {
                 set.remove(turn.toText());
-                notes.abandon(set, turn.identity);
+                notes().abandon(set, turn.identity);
             }));
         }
         return Stream.concat(Stream.of(member), ended.stream().map(Turn::identity))
@@ -380,7 +388,7 @@ public final class Handover implements Upkeep {
     private ReplicaId lastOwner(Turn turn, List<Turn> turns) {
         ReplicaId owner = turn.owner;
         for (int steps = 0; steps < turns.size(); steps++) {
-            ReplicaId last = notes.users().getOrDefault(owner, owner);
+            ReplicaId last = notes().users().getOrDefault(owner, owner);
             Optional<Turn> next =
                     turns.stream().filter(other -> other.identity.equals(last)).findFirst();
             if (next.isEmpty()) {
@@ -436,6 +444,7 @@ public final class Handover implements Upkeep {
         }
         turns.stream().filter(turn -> isFree(turn, turns)).findFirst().ifPresent(turn -> {
             name = state.id();
+            unused = OnDemand.list(unused);
             unused.add(name);
             goOnAs.accept(turn.identity, state.received().contiguous(turn.identity));
             state.identity().beginLife(turn.lives);
@@ -462,6 +471,7 @@ public final class Handover implements Upkeep {
                 return false;
             }
             name = state.id();
+            unused = OnDemand.list(unused);
             unused.add(name);
             goOnAs.accept(identity, last);
             state.identity().beginLife(life);
@@ -510,7 +520,7 @@ public final class Handover implements Upkeep {
         List<Turn> returned = new ArrayList<>();
         ReplicaId present = owner;
         while (!unused.contains(present)) {
-            ReplicaId last = notes.users().getOrDefault(present, present);
+            ReplicaId last = notes().users().getOrDefault(present, present);
             if (last.equals(state.id())) {
                 return true;
             }
@@ -533,7 +543,7 @@ public final class Handover implements Upkeep {
             }
             returned.add(gift);
             path.clear();
-            present = notes.giverOf(gift.identity).orElseThrow();
+            present = notes().giverOf(gift.identity).orElseThrow();
         }
         return true;
     }
@@ -541,7 +551,7 @@ public final class Handover implements Upkeep {
     /* All replicas choose the same one, wherever they enter the cycle. */
     private @Nullable Turn giftIn(List<Turn> cycle) {
         return cycle.stream()
-                .filter(turn -> !turn.waits() && notes.giverOf(turn.identity).isPresent())
+                .filter(turn -> !turn.waits() && notes().giverOf(turn.identity).isPresent())
                 .min(Comparator.comparing(Turn::identity))
                 .orElse(null);
     }
@@ -554,7 +564,7 @@ public final class Handover implements Upkeep {
                 && state.received().contiguous(identity) == last
                 && state.received().max(identity) == last
                 && turns.stream().filter(turn -> turn.identity.equals(identity)).count() == 1
-                && notes.areLoansKnown(identity, state.received())
+                && notes().areLoansKnown(identity, state.received())
                 && !isAnyOperationPending();
     }
 

@@ -165,7 +165,7 @@ public class ObjectContext implements ReplicaContext, Tentative {
 
     @Override
     public void noteKeptBytes(long bytes) {
-        state.keptBytes().addAndGet(bytes);
+        state.noteKeptBytes(bytes);
     }
 
     @Override

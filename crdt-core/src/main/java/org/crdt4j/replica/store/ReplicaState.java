@@ -2,7 +2,6 @@
 package org.crdt4j.replica.store;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.MutableCausalContext;
@@ -28,7 +27,7 @@ public final class ReplicaState {
      * I4 if the version covers a retirement, it covers the retired replica up to the event that the retirement names. */
 
     private final ReplicaSettings settings;
-    private final AtomicLong keptBytes = new AtomicLong();
+    private volatile long keptBytes;
     private final LocalIdentity identity;
     private final ObjectStore objects;
     private final Visibility visibility;
@@ -124,9 +123,21 @@ public final class ReplicaState {
         return milestones == null ? Forgotten.NOTHING : milestones.forgotten();
     }
 
-    /** Returns the heap that reads of records have kept since a host last took this number. It may be used without the lock. */
-    public AtomicLong keptBytes() {
-        return keptBytes;
+    /** Notes that a read has kept some bytes of heap. Any thread may call this. */
+    synchronized void noteKeptBytes(long bytes) {
+        keptBytes += bytes;
+    }
+
+    /** Returns the bytes that reads have kept since the last call. Any thread may call this. */
+    public long takeKeptBytes() {
+        if (keptBytes == 0) {
+            return 0; // each use of a space asks, and its readers must not wait for each other
+        }
+        synchronized (this) {
+            long taken = keptBytes;
+            keptBytes = 0;
+            return taken;
+        }
     }
 
     boolean hasForgotten() {
