@@ -95,6 +95,10 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         /* the events of these edits, by the keys that they have created */
         final Map<Object, List<Dot>> creators = new HashMap<>();
 
+        /* the operations of the server and of the edits so far, and the last base that has added to them */
+        final MutableCausalContext known;
+        VersionVector addedBase = VersionVector.empty();
+
         /* the last edit that is left out and that all later ones need */
         @Nullable
         OperationsEdit barrier;
@@ -106,7 +110,20 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         Generation(long number, VersionVector atServer) {
             this.number = number;
             this.atServer = atServer;
+            known = new MutableCausalContext(CausalContext.of(atServer));
             atServer.forEach(this::count);
+        }
+
+        /* Notes the operations of an edit, and returns whether it may add any. All parts of a divided base name the same operations. */
+        boolean add(OperationLog<O, S> log) {
+            VersionVector base = log.base().delivered();
+            CausalContext contents = log.contents();
+            boolean isNew = !known.snapshot().covers(contents);
+            known.addAll(contents);
+            if (isNew && !base.isEmpty()) {
+                addedBase = base;
+            }
+            return isNew || (!base.isEmpty() && base.equals(addedBase));
         }
 
         void count(ReplicaId author, long last) {
@@ -166,6 +183,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         private final OperationLog<O, S> log;
         private final Generation generation;
         private final boolean deletes;
+        private final boolean isRepetition;
         private boolean isWhole;
 
         /* for each operation: what it has followed, and the number of elements that its author had inserted */
@@ -179,6 +197,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
             this.log = log;
             this.generation = generation;
             this.deletes = deletes;
+            isRepetition = !generation.add(log) && !deletes;
             for (Logged<O> logged : log.operations()) {
                 Dot dot = logged.operation().dot();
                 ReplicaId author = SequenceOperation.author(dot.replica());
@@ -205,6 +224,12 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                 return new Issued(null, List.of(), true, true, () -> {});
             } else if (lane.keepsNumbers && generation.leftOut.isEmpty()) {
                 return Issued.asMade(part, lane, List.of(), true, this::keepAsMade);
+            } else if (lane.purpose == Purpose.SET_ASIDE && isRepetition && !isPlain) {
+                /* An upload of a state has repeated the whole object, which is no work of the user. */
+                Message.Row empty =
+                        Message.Row.ofDelta(name, type, codec.plain().encode(type.format(), type.bottom()));
+                return Issued.asMade(
+                        new Message.Part(part.previous(), part.last(), empty), lane, List.of(), true, () -> {});
             }
             Attempt attempt = new Attempt(this, lane);
             try {

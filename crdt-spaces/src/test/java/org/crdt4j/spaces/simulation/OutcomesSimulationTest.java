@@ -84,6 +84,12 @@ final class OutcomesSimulationTest {
         }
     }
 
+    /** In this story, refused uploads of a state repeat a whole tree, and a rule later refuses earlier edits of that tree. */
+    @Test
+    void refusedWorkLacksTheTreeThatAnUploadHasRepeated() {
+        assertEquals(Optional.empty(), tell(768, step -> true).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         try (OutcomeStory story = new OutcomeStory(new Draw(seed), counts)) {
             try {
