@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("long")
 final class NodeFaultsTest {
-    private static final int STORIES = 60;
+    private static final int STORIES = 400;
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @ParameterizedTest
