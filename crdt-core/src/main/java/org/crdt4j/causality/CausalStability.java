@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain #retire retired}. The set of members has to be complete: an unknown author becomes a member with its first operation, but
  * events that were stable before may be concurrent with it.
  *
+ * <p>Report only versions that a member has stored, since it may go back to its snapshot after a crash.
+ *
  * <p>Memory: one number for each pair of a member and an origin, at most two pending vectors for each member, and one number for each
  * retired member, which is never freed. Not thread-safe.
  *

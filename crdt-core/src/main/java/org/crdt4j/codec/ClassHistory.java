@@ -51,6 +51,12 @@ import org.jspecify.annotations.Nullable;
  * <p>To keep the other changes of a replica that ran a wrong version, remove the values of the class there and call {@code exportTo}. Then
  * import the file into a corrected replica that has a new storage. On a device, open the store with the class that wrote it, and write the
  * values to a new store. If the wrong version was the first to describe the data, call {@link Codec.Builder#ignoreStoredOrder}.
+ *
+ * <p>A case of a sealed type is stored by number once it is registered. A version that has not registered it still reads it in the records of its
+ * documents. It finds the names in the description of the classes, which it gets from a replica of the new version, an export or its server, and
+ * keeps in its storage. That does not work if the version runs on release 0.5.0, or gets no description, as with {@code deltasSince} or Kafka. Nor
+ * does it work if the version reads the case by path, as JSON, or inside a class that it has registered, if the case is an enum, or if the case is
+ * in a {@code Map} without {@code MergeByKey} that this version changes. The version then stores and forwards the value, but does not show it.
  */
 public final class ClassHistory {
 

@@ -389,6 +389,9 @@ public final class Codec {
     /**
      * Returns an encoder for a stream of deltas over one reliable connection, whose messages are shorter than separate ones.
      *
+     * <p>The connection has to deliver every message once and in order. With the matching decoder, a keystroke in a text then shrinks from 23 bytes to
+     * about 7. Start each connection with a new encoder, and first send what the other side lacks.
+     *
      * @param <D> the kind of delta
      * @return a new encoder
      */

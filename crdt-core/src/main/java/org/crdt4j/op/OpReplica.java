@@ -52,6 +52,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An operation without an effect, such as removing an absent element, still has to be sent, since its author's later operations depend
  * on it. Check first to avoid that.
  *
+ * <p>{@code CausalStability} tells when nothing concurrent with an operation can arrive any more, so that its metadata can be dropped.
+ *
  * @param <T> the object
  * @param <O> its operations
  */

@@ -22,6 +22,9 @@ import org.crdt4j.replica.listen.Callbacks;
  * <p>A writer does not run the listeners of another thread's change. Without a node, it waits for its turn for at most 200 ms, or 30 ms
  * if the running listener is blocked. Then it leaves its calls to the common pool, and closing the replica waits up to 5 s for them. Only
  * if that pool has no free thread for 200 ms does a writer make them.
+ *
+ * <p>Closing a node or spaces waits a few seconds for calls that are still queued, unless a listener of a space closes them. A listener that blocks
+ * can delay {@code onLost} for its own space. A slow listener of the status of a client, or of presence, delays only its own next call.
  */
 public final class ListenerCalls {
 

@@ -207,6 +207,9 @@ public final class ReplicaBuilder {
      * a writer's directory brings content back for the changes that it has from the original. Operation-based objects are exempt
      * because their deletion would drop concurrent changes.
      *
+     * <p>If two writers bring the content back at once, a text, list, log or counter shows it twice for a moment. Elements that come back count as
+     * newly added, so get cursors and the IDs of log entries again.
+     *
      * @param prefix the prefix of the names; if several fit, the longest counts. Give all replicas the same settings
      * @param time from a millisecond to ten years, and well above the time that a change takes to reach all replicas
      * @throws IllegalArgumentException if the time is out of range

@@ -123,6 +123,8 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
      * Returns how many rights replicas have used that a reclaim gave to another one. The counter may be oversold by their sum, although its
      * value never shows less than 0. A {@link #transfer} to such a replica settles its overdraft.
      *
+     * <p>Until an overdraft is settled, the replica that got the reclaimed rights has that many rights fewer.
+     *
      * @return an immutable copy: the overdraft of each replica that has one; usually empty
      */
     public Map<ReplicaId, BigInteger> overdrafts() {

@@ -20,6 +20,9 @@ import org.crdt4j.map.ExpiringMap;
  *
  * <p>A new replica learns from its peers how much of each lease has passed, so replacing replicas does not keep an entry alive.
  *
+ * <p>After a restart, a load or an import, a lease counts from the time of the write, and may last longer by the {@code maxSkew} of the replica. An
+ * expiring map inside a {@code mapOf} loses its entries too, but its key in the outer map stays.
+ *
  * @param <K> the keys; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  * @param <V> the values; they must be immutable, and of a class that the codec knows
  */

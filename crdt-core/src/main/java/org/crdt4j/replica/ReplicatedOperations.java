@@ -45,6 +45,9 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
      * rules of {@link SourceConsumer#accept} apply, including those for operations that remove. The log must have no gaps, since events after a
      * gap wait. So this object must get every event of the log; to count by key, give them all to an {@link OpCounterMap}.
      *
+     * <p>An object that has taken events from a log is never compacted, so it keeps the ID of each event, unless it is a counter, a grow-only set, or a
+     * maximum or minimum register. An object that was compacted before its first event refuses events with a {@code StaleReplicaException}.
+     *
      * @param event its place in the log
      * @param eventTime its own time
      * @param prepare calls one of the object's own methods on an empty object and returns its operation, from the event alone

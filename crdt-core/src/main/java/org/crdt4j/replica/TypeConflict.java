@@ -9,6 +9,8 @@ import java.util.List;
  *
  * <p>Listeners of a prefix hear the changes of all. Their first values, and {@link Replica#explain}, show the object of the first type.
  *
+ * <p>A transaction can read all these objects, but change only one. {@code Replica.onTypeConflict} reports each conflict.
+ *
  * @param object the name
  * @param types the {@linkplain org.crdt4j.crdt.CrdtType#name names of the types} whose objects are not empty: at least two, sorted
  */

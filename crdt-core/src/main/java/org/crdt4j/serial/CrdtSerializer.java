@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It writes them with the codec, within the default {@code Limits}. Kryo writes the values of the application's classes, so these
  * need no registration with a codec. An object that was read or copied has an identity of its own, the system clock and no observer.
+ *
+ * <p>A value must not refer back to the object that holds it. Writing such a cycle throws an {@code IllegalArgumentException}.
  */
 @SuppressWarnings("exports") // an application that uses this class requires Kryo itself
 public final class CrdtSerializer extends Serializer<Object> {

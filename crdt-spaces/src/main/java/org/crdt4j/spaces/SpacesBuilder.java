@@ -77,6 +77,11 @@ public final class SpacesBuilder {
      * reservations and of log entries contain the identity, so those that the application has kept from before are not valid afterwards. The
      * rights of bounded counters go to the server.
      *
+     * <p>That start reads and rewrites every space once. If it lacks a class or a type, or if another program uses the store meanwhile, the content
+     * stays on the device, the log says why, and the next start tries again.
+     *
+     * <p>Each start of a client adds about 15 bytes to each space that it changes.
+     *
      * @param address of the endpoint, such as {@code wss://example.com/spaces}
      * @param tokens returns a valid token for the server's {@link org.crdt4j.spaces.sync.Authenticator}. It is asked for each connection, and
      *     when the server no longer accepts the last token. It may block; if it throws, it is asked again later
@@ -125,7 +130,7 @@ public final class SpacesBuilder {
      *
      * <p>Each server asks the database once in each {@link #pollEvery} which spaces are due, so the work does not depend on the number
      * of stored spaces. One server at a time loads them; if it is killed, another goes on after 10 seconds. A space that cannot be
-     * read delays no other, and is tried again after a pause that grows from 5 seconds to 6 hours.
+     * read is logged, delays no other, and is tried again after a pause that grows from 5 seconds to 6 hours.
      *
      * <p>An object may stay up to a sixteenth longer than its time. If its server was killed within a second of the last change, it
      * may stay up to a tenth longer, plus half a second. The time counts from the next load instead if that server had just written a
@@ -193,7 +198,12 @@ public final class SpacesBuilder {
         return this;
     }
 
-    /** Sets the time without use after which a space is unloaded, 5 minutes by default. A listener keeps its space loaded. */
+    /**
+     * Sets the time without use after which a space is unloaded, 5 minutes by default. A listener keeps its space loaded.
+     *
+     * <p>The objects that the application holds stay valid, and load the space again. They keep their undo steps until the space is deleted or the
+     * process takes a new identity.
+     */
     public SpacesBuilder unloadAfter(Duration time) {
         idle = positive(time, "unloadAfter");
         return this;
@@ -255,6 +265,8 @@ public final class SpacesBuilder {
      *
      * <p>{@link Spaces#close} also checks whether a failover or a restore has happened, and then acts in the same way. If all changes are
      * confirmed and the database does not answer within 5 seconds, it returns without that check.
+     *
+     * <p>If only the answer to a commit is lost, nothing is dropped. The process repeats the commit, and the change counts once.
      *
      * @param listener gets the reason, and a copy of the space with these changes
      */

@@ -179,6 +179,9 @@ public final class SpaceHistory {
      * Gives all objects the values of an earlier version, and waits until that is stored. This is one new change: listeners and other processes get
      * it like any other, concurrent edits merge with it, and it can be undone by another restore. If it is refused, nothing is changed.
      *
+     * <p>These types cannot be restored: grow-only types, two-phase sets, bounded counters, maximum, minimum and stage registers, expiring maps, logs,
+     * sketches, operation-based types such as trees, and types of the application. All others can, also when they are nested, and so can Yjs documents.
+     *
      * @throws UnsupportedOperationException if objects differ whose types cannot go back, such as grow-only sets, bounded counters and trees;
      *     the message names them
      */

@@ -28,6 +28,23 @@ import org.crdt4j.replica.ReplicaObjects;
  *
  * <p>Revoked work counts as unsent. Its space is {@code DENIED}, or {@code REFUSED} while the user may only read. If the user removes
  * a held-back value, that value is never sent, and the changes that were held back only because of it are sent.
+ *
+ * <p>If the user has no access to a space that has never had content at the server, that space stays on the device, since it has only the user's
+ * own work.
+ *
+ * <p>A later change is refused or held back together with an earlier one in these cases:
+ *
+ * <ul>
+ *   <li>The earlier change adds an item to a list with ids or to a movable list, or a node to a tree. The later one edits or moves that item or
+ *       node, or puts a node below it. A new value for an item of a movable list is still sent.
+ *   <li>The earlier change inserts rich text, and the later one formats only that text.
+ *   <li>Both append to one causal log, and the earlier change is held back.
+ *   <li>Both change one operation-based object, and the earlier change is refused. The later one overwrites or removes its value, or inserts beside
+ *       its elements.
+ *   <li>Both change one operation-based object, and the earlier change is held back, unless the later one deletes the object.
+ *   <li>Both change one Yjs document, or one object of a type of the application. If that type extends {@code CausalCrdt}, only a change that refers
+ *       to the earlier one counts.
+ * </ul>
  */
 public interface SetAsideWork {
 

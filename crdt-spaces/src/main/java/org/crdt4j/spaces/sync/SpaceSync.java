@@ -16,6 +16,9 @@ import org.crdt4j.replica.Subscription;
  * <p>A change reaches another client after two commits, one on the sender's device and one at the server. A broken upload goes on after
  * its last part. A broken download goes on where it stopped, also after a restart of the app and at another server. If the space has
  * changed in the meantime, the data around each change is sent again.
+ *
+ * <p>While a space is {@code OFFLINE}, the client tries again after growing pauses of up to 30 seconds. While it is {@code REFUSED}, the client
+ * tries again when the space or the user's access changes, and otherwise after growing pauses of up to about four minutes.
  */
 public interface SpaceSync {
 

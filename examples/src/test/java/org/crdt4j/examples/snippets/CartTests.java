@@ -8,7 +8,6 @@ import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
 class CartTests {
-    // snippet: test-conflict
     @Test
     void addingWinsOverAConcurrentRemoval() {
         try (Replica eu = Replica.builder("eu").open();
@@ -30,5 +29,4 @@ class CartTests {
         one.deltasSince(other.version()).forEach(other::receive);
         other.deltasSince(one.version()).forEach(one::receive);
     }
-    // end
 }

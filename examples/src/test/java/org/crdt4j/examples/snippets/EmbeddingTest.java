@@ -89,13 +89,11 @@ final class EmbeddingTest {
     @Test
     void operations_travelOverAQueue() {
         Queue<byte[]> queue = new ArrayDeque<>();
-        // snippet: embedding-operations
         var ann = new OpReplica<>(OpAddWinsSet.<String>type());
         var bob = new OpReplica<>(OpAddWinsSet.<String>type());
 
         queue.add(ann.encode(ann.update(set -> set.add("tea"))));
         bob.receiveEncoded(queue.remove());
-        // end
         assertEquals(Set.of("tea"), bob.object().value());
     }
 

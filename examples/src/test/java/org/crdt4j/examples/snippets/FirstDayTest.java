@@ -83,12 +83,10 @@ class FirstDayTest {
     }
 
     private SpaceEndpoint endpoint(Spaces spaces) {
-        // snippet: first-list-server
         SpaceEndpoint endpoint = SpaceEndpoint.builder(
                         spaces, users, (user, space) -> spacesOf(user).contains(space) ? Access.WRITE : Access.NONE)
                 .spacesOf(user -> spacesOf(user)) // for example a query of your tables
                 .build();
-        // end
         return endpoint;
     }
 
@@ -102,9 +100,7 @@ class FirstDayTest {
             BlockingQueue<Object> shown = new LinkedBlockingQueue<>();
             Consumer<Object> show = shown::add;
             Spaces client = server.client("ann").spaces();
-            // snippet: first-list-client
             client.mySpaces().onChange(names -> show.accept(names));
-            // end
             assertEquals(Set.of("job/1"), shown.poll(1, TimeUnit.MINUTES));
             assigned.put("ann", Set.of("job/2"));
             server.startAnother().endpoint().spacesChanged("ann");

@@ -18,7 +18,6 @@ final class JsonTest {
 
     @Test
     void documentsGoThroughJson() throws Exception {
-        // snippet: json
         ObjectMapper json = new ObjectMapper();
         Map<String, Object> posted =
                 json.readValue("{\"name\":\"Ann\",\"address\":{\"city\":\"Cork\"}}", new TypeReference<>() {});
@@ -30,7 +29,6 @@ final class JsonTest {
         }
         // {"address":{"city":"Cork"},"name":"Ann"}
         // 1
-        // end
         assertEquals(
                 "{\"address\":{\"city\":\"Cork\"},\"name\":\"Ann\"}",
                 json.writeValueAsString(replica.plainValue("user/ann").orElseThrow()));

@@ -170,11 +170,9 @@ final class OfflineAppsTest {
         until(() -> screen.contains("All saved"));
 
         bob.space("list/family").sync().showPresence(Map.of("row", "7"));
-        // snippet: offline-presence
         Presence here = family.sync().showPresence(Map.of("row", "0"));
         here.onChange(others -> others.forEach(peer -> show.accept(peer.user() + " " + peer.state())));
         here.set(Map.of("row", "3"));
-        // end
         until(() -> screen.contains("bob {row=7}"));
     }
 

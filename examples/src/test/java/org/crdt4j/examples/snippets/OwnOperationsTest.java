@@ -20,13 +20,16 @@ import org.crdt4j.testkit.OperationLaws;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/guide/own-types.md about operation-based types. */
+/** The operation-based type to which docs/guide/own-types.md links. */
 @Tag("slow")
 final class OwnOperationsTest {
 
-    // snippet: own-operations
     record Wish(boolean wanted, String thing) {}
 
+    /**
+     * A set in which an addition wins over a concurrent removal. A wish or a withdrawal makes older wishes for the same thing redundant, and the
+     * withdrawal itself need not be kept. {@code makesRedundant} is called only if the author of the newer operation had seen the older one.
+     */
     static class WishList implements PureSpecification<Wish, Set<String>> {
         @Override
         public Set<String> value(List<Wish> kept) {
@@ -43,7 +46,6 @@ final class OwnOperationsTest {
             return !wish.wanted();
         }
     }
-    // end
 
     @Test
     void wishList_keepsWhatSomebodyWants() throws Throwable {
@@ -72,10 +74,8 @@ final class OwnOperationsTest {
     }
 
     private static void prove(OpType<PureOperationLog<Wish, Set<String>>, Wish, PureLog<Wish>> wishes) {
-        // snippet: own-operations-laws
         OperationLaws.ofPure(wishes, (random, list) -> new Wish(random.nextBoolean(), "t" + random.nextInt(3)))
                 .encodedBy(Codec.builder().register(Wish.class, 100).build())
                 .checkAll(1, 50);
-        // end
     }
 }

@@ -339,19 +339,15 @@ final class RecipesTest {
             bobsDevice.goOffline();
             Instant nine = morning.plusSeconds(3600);
             Instant ten = nine.plusSeconds(3600);
-            // snippet: recipe-reserve
             Reservation anns = ann.reservations("pumps").reserve(1, nine); // accepted, as far as she knows
             Reservation bobs = bob.reservations("pumps").reserve(1, ten); // accepted, as far as he knows
-            // end
             assertTrue(anns.isAccepted() && bobs.isAccepted());
             annsDevice.goOnline();
             bobsDevice.goOnline();
             bobsDevice.sync("depot");
             annsDevice.sync("depot");
-            // snippet: recipe-compensate
             Instant settledUntil = Instant.now().minus(Duration.ofDays(2));
             List<Compensation> toApologise = depot.reservations("pumps").compensations(settledUntil);
-            // end
             assertEquals(
                     List.of(bobs.id()),
                     toApologise.stream().map(due -> due.reservation().id()).toList());

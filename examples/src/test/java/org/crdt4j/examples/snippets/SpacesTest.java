@@ -62,7 +62,6 @@ final class SpacesTest {
         try (Spaces spaces = Spaces.builder("shop-1").store(store).open()) {
             Space ann = spaces.space("user/ann");
             ann.confirm(() -> ann.<String>set("cart").add("milk")).join();
-            // snippet: spaces-changes
             for (SpaceChange change : spaces.changes(position, 100)) {
                 Space space = spaces.space(change.space());
                 Runnable copy =
@@ -70,7 +69,6 @@ final class SpacesTest {
                 space.confirm(copy).join(); // fails if it has read a change that is dropped
                 position = change.position(); // store it with your index
             }
-            // end
             assertEquals(Map.of("user/ann", 1), cartSizes);
             assertEquals(List.of(), spaces.changes(position, 100));
         }

@@ -85,12 +85,10 @@ final class TextSnippetsTest {
     private void showCursor() {
         ReplicatedText notes = replica.text("notes");
         notes.append("Hello, Dublin");
-        // snippet: text-cursor
         Cursor cursor = notes.cursor(5);
         replica.expiringMap("cursors").put("ann", cursor.toString(), Duration.ofSeconds(15)); // all replicas get it
         notes.insert(0, "> ");
         System.out.println(notes.indexOf(cursor)); // 7
-        // end
     }
 
     @Test
@@ -170,13 +168,11 @@ final class TextSnippetsTest {
     }
 
     private void showMovableList() {
-        // snippet: movable-list
         ReplicatedMovableList<String> songs = replica.movableList("songs");
         songs.addAll(List.of("Blue", "Jolene", "Hurt"));
         songs.move(0, 2);
         songs.set(0, "Jolene (live)");
         System.out.println(songs.snapshot()); // [Jolene (live), Hurt, Blue]
-        // end
     }
 
     @Test

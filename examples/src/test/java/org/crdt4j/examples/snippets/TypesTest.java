@@ -45,11 +45,9 @@ final class TypesTest {
     private static void showNested() {
         Replica dublin = Replica.builder("dublin").open();
         Replica madrid = Replica.builder("madrid").open();
-        // snippet: nested
         var inDublin = dublin.mapOf("carts", AddWinsSet.<String>type());
         var inMadrid = madrid.mapOf("carts", AddWinsSet.<String>type());
         inDublin.update("ann", cart -> cart.add("tea"));
-        // end
         dublin.deltasSince(madrid.version()).forEach(madrid::receive);
 
         inDublin.remove("ann"); // at the same time ...

@@ -89,11 +89,9 @@ final class ValuesTest {
 
     @Test
     void classes_areDescribed() {
-        // snippet: values-describe
         assertEquals(
                 List.of("100 record Item(String name, int amount, Size size)", "101 enum Size[LARGE, SMALL]"),
                 CODEC.describeClasses());
-        // end
     }
 
     @Test

@@ -25,7 +25,6 @@ public class FamilyList {
                         .start();
                 Spaces ann = client("ann", folder, server.port());
                 Spaces bob = client("bob", folder, server.port())) {
-            // snippet: offline-whole
             Space anns = ann.space("list/family");
             anns.<String>list("items").add("milk"); // works with or without a network
             anns.sync().synced().join(); // an app need not wait: the client sends by itself
@@ -33,7 +32,6 @@ public class FamilyList {
             Space bobs = bob.space("list/family");
             bobs.sync().synced().join();
             System.out.println(bobs.list("items").elements()); // prints [milk]
-            // end
         }
     }
 

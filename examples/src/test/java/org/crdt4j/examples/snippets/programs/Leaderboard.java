@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: own-lattice
 import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.crdt.Lattice;
@@ -10,8 +9,10 @@ import org.crdt4j.replica.Replica;
 
 public class Leaderboard {
     public static void main(String[] arguments) {
+        // snippet: own-lattice
         var leaderboard =
                 LatticeVariable.type("leaderboard", Lattice.<String, Optional<Integer>>mapOf(Lattice.maxOf()));
+        // end
 
         try (Replica dublin = Replica.builder("dublin").type(leaderboard).open();
                 Replica madrid = Replica.builder("madrid").type(leaderboard).open()) {
@@ -25,4 +26,3 @@ public class Leaderboard {
         }
     }
 }
-// end

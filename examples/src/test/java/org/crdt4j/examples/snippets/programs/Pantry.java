@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: values-first
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedMap;
@@ -12,10 +11,12 @@ public class Pantry {
         LARGE
     }
 
+    // snippet: values-first
     record Item(String name, int amount, Size size) {}
 
     static final Codec CODEC =
             Codec.builder().register(Item.class, 100).register(Size.class, 101).build();
+    // end
 
     public static void main(String[] arguments) {
         try (Replica replica = Replica.builder("eu").codec(CODEC).open()) {
@@ -25,4 +26,3 @@ public class Pantry {
         }
     }
 }
-// end
