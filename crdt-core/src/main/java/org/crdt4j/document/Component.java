@@ -365,7 +365,8 @@ final class Component {
         if (hasUnknownType && merging.kind() == null && after != null) {
             advice.onUnknownType(after);
         }
-        if (after != null && isUnwritten(places) && writesDefaults(places, read, after, record, plan)) {
+        boolean mayNeedDefault = after != null && (kind != Kind.REGISTER || read.is(after));
+        if (mayNeedDefault && isUnwritten(places) && writesDefaults(places, read, after, record, plan)) {
             return;
         }
         Read before = isSupplied(places, read, after, plan) ? new Read.Value(orElse) : read;
@@ -382,7 +383,7 @@ final class Component {
             plan.add(() -> places.get(0).clearRegister());
             return;
         }
-        if (whereAbsent != null && kind != Kind.REGISTER && places.stream().noneMatch(place -> place.has(kind))) {
+        if (whereAbsent != null && kind != Kind.REGISTER && !field.isAt(places)) {
             plan.add(() -> places.get(0).touch(kind));
             field.initialize(places.get(0), whereAbsent, plan);
         }
@@ -440,10 +441,8 @@ final class Component {
         Object before = read.orNull();
         boolean isUnchanged = read.is(after);
         if (kind == Kind.REGISTER) {
-            if (isUnchanged) {
-                writeDefault(places, after, record, plan);
-            }
-            return isUnchanged;
+            writeDefault(places, after, record, plan);
+            return true;
         }
         if (whereAbsent != null) {
             if (isUnchanged && Contents.areSame(after, whereAbsent)) {
@@ -475,10 +474,8 @@ final class Component {
         boolean isDefault = content != null
                 && (Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse)
                         || (plan.purpose != WritePlan.Purpose.TRIAL && (plan.root.isVacant() || plan.isCurrent())));
-        boolean hasOtherKind =
-                places.stream().flatMap(place -> place.kinds().stream()).anyMatch(any -> any != kind);
         boolean mayBeComputed = hasOtherKotlinDefault(record, 0); // the next read could then give another value
-        if ((isDefault && !hasOtherKind) || mayBeComputed) {
+        if ((isDefault && !hasOtherKind(places)) || mayBeComputed) {
             Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
             field.form().admit(places.get(0).document(), stored);
             Runnable edit = () -> Copies.assignInitial(places.get(0), history.earlyName(), stored);
@@ -488,6 +485,10 @@ final class Component {
                 plan.addDefaults(defaults -> defaults.add(edit));
             }
         }
+    }
+
+    private boolean hasOtherKind(List<Place> places) {
+        return places.stream().flatMap(place -> place.kinds().stream()).anyMatch(any -> any != kind);
     }
 
     /** Returns whether {@link #initialize} writes all of a value. */

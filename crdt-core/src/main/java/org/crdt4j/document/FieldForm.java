@@ -180,7 +180,7 @@ final class FieldForm {
     }
 
     boolean isAt(List<Place> places) {
-        return places.stream().anyMatch(place -> place.has(kind));
+        return Place.anyHas(places, kind);
     }
 
     /** Returns the value of some live fields of this kind. */

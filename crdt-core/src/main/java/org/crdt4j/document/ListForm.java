@@ -46,9 +46,12 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
 
     /** Returns the kind in which the list is stored as whole values, if it is. */
     static Optional<Kind> formerKindAt(List<Place> places) {
-        return FORMER_KINDS.stream()
-                .filter(kind -> places.stream().anyMatch(place -> place.has(kind)))
-                .findFirst();
+        for (Kind kind : FORMER_KINDS) {
+            if (Place.anyHas(places, kind)) {
+                return Optional.of(kind);
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -153,6 +153,15 @@ public final class Place {
         return Copies.valid(fields, notes);
     }
 
+    static boolean anyHas(List<Place> places, Kind kind) {
+        for (Place place : places) {
+            if (place.has(kind)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean has(Kind kind) {
         return live(kind).isPresent();
     }

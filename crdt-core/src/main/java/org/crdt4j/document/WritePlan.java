@@ -81,7 +81,8 @@ final class WritePlan {
      * run only beside another update of it, and those of a new record are left to the enclosing one.
      */
     void addRecord(WritePlan record, BooleanSupplier exists) {
-        List<Step> defaults = record.steps.stream().filter(Step::isDefault).toList();
+        List<Step> defaults = new ArrayList<>(record.steps);
+        defaults.removeIf(step -> !step.isDefault);
         if (!defaults.isEmpty() && exists.getAsBoolean()) {
             record.steps.removeIf(Step::isDefault);
             if (!record.isEmpty()) {
