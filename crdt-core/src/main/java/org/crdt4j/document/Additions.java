@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Additions {
 
+    /* the limit of the JVM for the parameters of a constructor */
+    private static final int MAX_COMPONENTS = 255;
+
     /* whether the edits add a nested document again, by its path; other documents get a dot if they have none */
     private final Map<List<String>, Boolean> nested = new HashMap<>();
 
-    /* finds the field that can show a concurrent deletion; without one, the edits add the outermost record */
-    private Supplier<Optional<Field>> lasting = Optional::empty;
+    /* null unless the edits leave only a part of the outermost record */
+    private @Nullable Supplier<Optional<Field>> witnessSearch;
     private Optional<Field> witness = Optional.empty();
-    private boolean isSearched;
-    private boolean addsFields;
     private int updates;
 
     void ofNested(List<Place> places, boolean isAdded) {
@@ -30,8 +31,8 @@ final class Additions {
     }
 
     /** Keeps the edits from adding the outermost record, given a way to find its {@linkplain Remainders#witnessIn witness}. */
-    void ofEditedRecord(Supplier<Optional<Field>> lastingField) {
-        lasting = lastingField;
+    void ofEditedRecord(Supplier<Optional<Field>> search) {
+        witnessSearch = search;
     }
 
     /** Returns the number of edits so far that outlast a concurrent removal. */
@@ -41,7 +42,7 @@ final class Additions {
 
     /** Returns the field that has to show a concurrent deletion, because the edits have added other fields. */
     Optional<Field> witness() {
-        return addsFields ? witness : Optional.empty();
+        return witness;
     }
 
     /** Returns the role of the dots that an edit gives to the field at a level of its path, or null if it gives none. */
@@ -51,21 +52,23 @@ final class Additions {
         boolean isAdded = !parent.hasDot(field);
         if (level < path.size() - 1) {
             isAdded = nested.isEmpty() ? isAdded : nested.getOrDefault(path.subList(0, level + 1), isAdded);
+            isAdded |= level == 0 && witnessSearch == null && isListOfWholeRecord(parent, path);
         } else {
-            isAdded |= isTouch || level > 0 || !hasWitness();
+            isAdded |= isTouch || level > 0 || witnessSearch == null;
         }
-        if (isAdded && level == 0 && hasWitness()) {
-            addsFields = true;
-            return KeyRole.ADDED_LATER;
+        if (isAdded && level == 0 && witnessSearch != null) {
+            witness = witness.or(witnessSearch);
+            return witness.isPresent() ? KeyRole.ADDED_LATER : KeyRole.WRITTEN;
         }
         return isAdded ? KeyRole.WRITTEN : null;
     }
 
-    private boolean hasWitness() {
-        if (!isSearched) {
-            witness = lasting.get();
-            isSearched = true;
-        }
-        return witness.isPresent();
+    /* The edit of a single item does not know the outermost record. That stays whole if it has no register to lose. */
+    private static boolean isListOfWholeRecord(Document root, List<String> path) {
+        return path.get(1).equals(StoredItems.ORDER.name())
+                && root.keys().stream()
+                        .limit(MAX_COMPONENTS)
+                        .noneMatch(field -> field.kind().isRegister()
+                                && !root.field(field).orElseThrow().isVacant());
     }
 }

@@ -478,7 +478,8 @@ public final class Document
                 kinds.forEach(kind -> removeKey(new Field(name, kind)));
                 if (wasWritten && !hasWrittenField()) { // the removal of one field must not look like a deletion
                     keys().stream()
-                            .filter(this::hasDot)
+                            .filter(field -> hasDot(field)
+                                    || (field.kind() != Kind.DOCUMENT && !Presence.isOnlyWitness(this, field)))
                             .sorted()
                             .findFirst()
                             .ifPresent(field -> updateField(field, live -> {}));

@@ -67,7 +67,11 @@ final class OutermostRecord {
                 plan.add(() -> rule.rewriteRegisters(root, ROOT));
             }
         } else if (rule.leftBy(List.of(root), before, after).isPresent()) {
-            addNestedDocumentsAgain(after, plan);
+            for (Component component : policy.components()) { // an edit within a list or a map has to leave a dot too
+                if (!component.isOptional()) {
+                    plan.additions.ofNested(Place.all(root, ROOT, component.storedNames()), true);
+                }
+            }
         } else if (!plan.isEmpty()) {
             plan.additions.ofEditedRecord(() -> rule.witnessIn(root, after));
             Optional<Field> needed = new NeededValues(policy).unchangedField(root, before, after);
@@ -83,17 +87,5 @@ final class OutermostRecord {
             plan.add(() -> HiddenParts.clearRemainders(policy, root));
         }
         new Presence(policy).ensureIn(root, plan);
-    }
-
-    /* A reader would take a null for a lost value, so an edit within a list or a map has to leave a dot too. */
-    private void addNestedDocumentsAgain(Object after, WritePlan plan) {
-        if (!rule.hasAllRegisters(List.of(root))
-                || policy.components().stream()
-                        .anyMatch(each -> each.field().kind().isRegister() && each.contentIn(after) == null)) {
-            policy.components().stream()
-                    .filter(component -> !component.isOptional())
-                    .forEach(
-                            component -> plan.additions.ofNested(Place.all(root, ROOT, component.storedNames()), true));
-        }
     }
 }

@@ -35,32 +35,29 @@ record Remainders(Policy<?> policy) {
     }
 
     /**
-     * Returns whether the outermost record has lost all fields with which it was written, beside an edit that had a {@linkplain #witnessIn
-     * witness}. A nested document without any dot is no evidence, because the removal of that document alone leaves the same.
+     * Returns whether the outermost record has lost all fields with which it was written, beside an edit. A nested document without a dot may
+     * be left from its own removal long ago, so it is no evidence against fields that were added later.
      */
     static boolean isDeleted(Document root) {
-        return !root.hasWrittenField()
-                && root.keys().stream()
+        if (root.hasWrittenField() || root.isVacant()) {
+            return false;
+        }
+        return root.keys().stream().noneMatch(root::hasDot)
+                || root.keys().stream()
                         .anyMatch(field -> !root.hasDot(field)
                                 && (field.kind() != Kind.DOCUMENT || root.has(field, KeyRole.SEEN)));
     }
 
     /**
-     * Returns a field whose loss shows that the outermost record was deleted. A deletion is stored like the removal of each field, so a
-     * witness is a field that no write of the record clears, and is not the only field. Without one, an edit outlasts a deletion.
+     * Returns a field whose loss shows a deletion beside an edit that adds another field. A deletion is stored like the removal of each field,
+     * so a witness is a field that no write of the record clears. Without one, the added field outlasts a deletion.
      */
     Optional<Field> witnessIn(Document root, Object record) {
-        List<Component> written = policy.components().stream()
-                .filter(component ->
-                        component.contentIn(record) != null && root.has(component.storedField(), KeyRole.WRITTEN))
-                .toList();
-        return written.size() < 2
-                ? Optional.empty()
-                : written.stream()
-                        .filter(component ->
-                                !component.mayBeCleared() || new NeededValues(policy).isNeeded(component, record))
-                        .findFirst()
-                        .map(Component::storedField);
+        return policy.components().stream()
+                .filter(component -> root.has(component.storedField(), KeyRole.WRITTEN)
+                        && (!component.mayBeCleared() || new NeededValues(policy).isNeeded(component, record)))
+                .findFirst()
+                .map(Component::storedField);
     }
 
     /** Returns whether a removal has taken the addition of a nested record. */
@@ -76,7 +73,7 @@ record Remainders(Policy<?> policy) {
         return isPart ? Read.None.REMOVED : read;
     }
 
-    boolean hasAllRegisters(List<Document> documents) {
+    private boolean hasAllRegisters(List<Document> documents) {
         return policy.components().stream()
                 .allMatch(component -> component.isRequiredRecord()
                         ? new Remainders(component.nested()).hasAllRegisters(component.documentsIn(documents))

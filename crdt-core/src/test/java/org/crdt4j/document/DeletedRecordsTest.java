@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.crdt4j.replica.host.ReplicaHost;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The outermost record is whole or absent after a deletion beside an edit, and no other write looks like a deletion. */
@@ -85,14 +87,68 @@ final class DeletedRecordsTest extends TwoWriters {
         assertFound(new Boat(null, null, null, Set.of("Bob")));
     }
 
-    @ParameterizedTest
-    @MethodSource("edits")
-    void removalOfAllNullableFieldsByPath_isNoDeletion(Boat edited) {
+    @Test
+    void recordOfOnlyNullableValues_isAbsentToo() {
+        bothHave(GULL);
+        ann.delete();
+        bob.write(new Boat("Gull", "Vigo", null, Set.of()));
+
+        assertFound(null);
+    }
+
+    @Test
+    void removalOfEveryFieldByPath_isADeletion() {
         bothHave(GULL);
         ann.update(it -> List.of("name", "port").forEach(name -> it.at(name).remove()));
-        bob.write(edited);
+        assertFalse(ann.exists());
+        bob.write(new Boat("Gull", "Vigo", null, Set.of()));
 
-        assertFound(new Boat(null, "Vigo".equals(edited.port()) ? "Vigo" : null, edited.flag(), edited.crew()));
+        assertFound(null);
+        assertEquals(Map.of("port", "Vigo"), ann.toMap());
+    }
+
+    @Test
+    void removalOfAllNullableFieldsByPath_keepsTheFirstValueOfAnotherComponent() {
+        bothHave(GULL);
+        ann.update(it -> List.of("name", "port").forEach(name -> it.at(name).remove()));
+        bob.write(new Boat("Gull", "Cork", "IE", Set.of()));
+
+        assertFound(new Boat(null, null, "IE", Set.of()));
+    }
+
+    @Test
+    void valueThatHasOutlastedANull_staysWhenTheOtherFieldsAreRemoved() {
+        bothHave(GULL);
+        ann.write(new Boat("Gull", null, null, Set.of()));
+        bob.write(new Boat("Gull", "Vigo", null, Set.of()));
+        exchange();
+
+        ann.update(it -> it.at("name").remove());
+
+        assertFound(new Boat(null, "Vigo", null, Set.of()));
+    }
+
+    record Stop(int id, String port) {}
+
+    record Voyage(@Nullable String title, @MergeById("id") List<Stop> stops) {}
+
+    @ParameterizedTest
+    @CsvSource({"South, true", "South, false", ", true", ", false"})
+    void additionOfAnItem_outlastsTheDeletion_onlyIfNoTitleIsLost(@Nullable String title, boolean isSingle) {
+        Stop cork = new Stop(1, "Cork");
+        Stop vigo = new Stop(2, "Vigo");
+        bothHave(new Voyage(title, List.of(cork)));
+        ann.delete();
+        if (isSingle) {
+            bob.update(it -> it.at("stops").records(Stop.class, "id").add(vigo));
+        } else {
+            bob.write(new Voyage(title, List.of(cork, vigo)));
+        }
+        exchange();
+
+        Optional<Voyage> expected = title == null ? Optional.of(new Voyage(null, List.of(vigo))) : Optional.empty();
+        assertEquals(expected, ann.find(Voyage.class));
+        assertEquals(expected, bob.find(Voyage.class));
     }
 
     @Test

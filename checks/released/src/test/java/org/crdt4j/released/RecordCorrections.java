@@ -75,11 +75,7 @@ final class RecordCorrections {
         List<String> remainders = records.keySet().stream()
                 .filter(path -> shown.containsKey("json" + path) && isRemovedBesideAnEdit(path))
                 .toList();
-        /* An edit within a nested document leaves no evidence of a deletion. A shop that is found has to equal the released one. */
-        boolean isShopFound = SHOP.equals(records.get("")) && today.containsKey("find");
-        List<String> halves = remainders.stream()
-                .filter(path -> lacksARegister(path) && !(path.isEmpty() && isShopFound))
-                .toList();
+        List<String> halves = remainders.stream().filter(this::lacksARegister).toList();
         if (REFUSED.equals(shown.get("find")) && halves.stream().anyMatch(path -> RECEIPT.equals(records.get(path)))) {
             correct("unreadable document", () -> show(""));
         }
@@ -100,9 +96,6 @@ final class RecordCorrections {
                 if (isRemovedBesideAnEdit("/tasks/a") || isRemovedBesideAnEdit("/tasks/b")) {
                     /* JSON does not show what is left of an item, so only the event shows that it was cleared. */
                     shown.replace("outcome", "no event", "event".equals(today.get("outcome")) ? "event" : "no event");
-                }
-                if (isShopFound && isRemovedBesideAnEdit("") && "event".equals(shown.get("outcome"))) {
-                    dropClearedCollections(today);
                 }
             });
         }
@@ -136,18 +129,6 @@ final class RecordCorrections {
     private boolean lacksARegister(String path) {
         return records.get(path).registers.keySet().stream()
                 .anyMatch(name -> !shown.containsKey("json" + path + "/" + name));
-    }
-
-    /* After a deletion, only its remainders have kept a collection. A record without any field is stored as one null. */
-    private void dropClearedCollections(Map<String, String> today) {
-        for (String collection : List.of("json/customers", "json/receipts", "json/tasks")) {
-            if (below(collection).isEmpty() && !today.containsKey(collection)) {
-                shown.remove(collection);
-            }
-        }
-        if (below("json").isEmpty()) {
-            shown.put("json/title", "null");
-        }
     }
 
     private void dropEmptiedMaps(Map<String, String> today) {

@@ -249,8 +249,8 @@ class DocumentsTest {
 
     @Test
     fun aDocumentWithOnlyDefaultsThatIsDeletedBesideAnAdditionIsNotFound() {
-        data class Diary(val title: String = "Diary", val year: Int = 0, @MergeById("id") val notes: List<Note> = emptyList())
-        dublin.doc.write(Diary("Spain", 2024))
+        data class Diary(val title: String = "Diary", @MergeById("id") val notes: List<Note> = emptyList())
+        dublin.doc.write(Diary("Spain"))
         dublin.sendTo(madrid)
         dublin.doc.delete()
         madrid.doc.items(Diary::notes, Note::id).add(Note("Vigo"))

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.document.Field;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
@@ -29,16 +31,16 @@ import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
+import org.crdt4j.set.AddWinsSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three replicas edit, remove and add records again. The document is always readable and writable, each shown register has a value that
- * some replica has written there, and only a deletion makes the outermost record absent. If the stored fields cannot prove a
- * deletion, the outermost record has defaults for what the deletion took.
+ * some replica has written there, and only a deletion makes the outermost record absent. One case has the
+ * released result, because it is stored like a null beside an edit: the first value of a component in a record without a witness.
  */
 @Tag("slow")
 final class RemovalLawTest {
@@ -93,16 +95,17 @@ final class RemovalLawTest {
     record Nook(Optional<Card> card, Optional<Wall> wall, Optional<String> name) {}
 
     @ParameterizedTest
-    @ValueSource(classes = {Hall.class, Row.class, Card.class, Wall.class, Desk.class, Nook.class})
+    @ValueSource(classes = {Hall.class, Card.class, Wall.class, Nook.class})
     void randomHistories(Class<? extends Record> type) {
         forEachSeed(type, (run, seed) -> run.play(seed % 3 != 0, false));
     }
 
     record Locker(String owner, int number, int floor, Optional<String> code, Set<String> keys) {}
 
-    @Test
-    void recordWithAWitness_isWholeOrAbsent() {
-        forEachSeed(Locker.class, (run, seed) -> run.play(true, true));
+    @ParameterizedTest
+    @ValueSource(classes = {Locker.class, Desk.class, Row.class})
+    void recordWithAWitnessOrWithoutRegisters_isWholeOrAbsent(Class<? extends Record> type) {
+        forEachSeed(type, (run, seed) -> run.play(seed % 3 != 0, true));
     }
 
     record Contact(
@@ -144,6 +147,8 @@ final class RemovalLawTest {
         private final List<String> steps = new ArrayList<>();
         private final List<R> records = new ArrayList<>();
         private final Set<String> written = new HashSet<>();
+        private boolean isDeleted;
+        private boolean hasAddedField;
 
         Run(Class<R> type, Random random) {
             this.type = type;
@@ -168,13 +173,14 @@ final class RemovalLawTest {
                 } else if (choice == 7 && deletes) {
                     steps.add(replica.name() + " deletes");
                     replica.document("it").delete();
-                    if (!hasWitness) {
-                        forEachRegister("", replica.document("none").read(type), written::add);
-                    }
+                    isDeleted = true;
                 } else if (choice == 8) {
                     write(replica, pick(records));
                 } else {
                     find(replica).ifPresent(record -> edit(replica, record));
+                }
+                if (isDeleted && hasAddedField && !hasWitness) {
+                    forEachRegister("", replica.document("none").read(type), written::add);
                 }
                 check(replica, deletes);
             }
@@ -186,19 +192,38 @@ final class RemovalLawTest {
             write(replicas.get(0), records.get(0));
         }
 
+        /* The record is found while it has a field that no replica has removed. A set of the fields is the model. */
         void playWithClears() {
             write(replicas.get(0), type.cast(shape.random(random, 0)));
             clear(replicas.get(0));
-            replicas.forEach(to -> send(replicas.get(0), to));
+            Map<Replica, AddWinsSet<Field>> models = new HashMap<>();
+            AddWinsSet<Field> first = new AddWinsSet<>();
+            replicas.get(0).document("it").snapshot().keySet().forEach(first::add);
+            for (Replica to : replicas) {
+                send(replicas.get(0), to);
+                models.put(to, new AddWinsSet<Field>().merge(first));
+            }
             for (int step = 0; step < 20; step++) {
                 Replica replica = pick(replicas);
-                switch (random.nextInt(3)) {
-                    case 0 -> send(pick(replicas), replica);
-                    case 1 -> clear(replica);
-                    default -> find(replica).ifPresent(record -> edit(replica, record));
-                }
                 ReplicatedDocument document = replica.document("it");
-                assertEquals(document.exists(), find(replica).isPresent(), () -> "it has " + document.toMap());
+                AddWinsSet<Field> model = models.get(replica);
+                Set<Field> before = document.snapshot().keySet();
+                int choice = random.nextInt(3);
+                if (choice == 0) {
+                    Replica from = pick(replicas);
+                    send(from, replica);
+                    model.join(models.get(from).state());
+                } else {
+                    if (choice == 1) {
+                        clear(replica);
+                    } else {
+                        find(replica).ifPresent(record -> edit(replica, record));
+                    }
+                    Set<Field> after = document.snapshot().keySet();
+                    before.stream().filter(field -> !after.contains(field)).forEach(model::remove);
+                    after.stream().filter(field -> !before.contains(field)).forEach(model::add);
+                }
+                assertTrue(find(replica).isPresent() || model.isVacant(), () -> "it has " + document.toMap());
             }
         }
 
@@ -248,6 +273,8 @@ final class RemovalLawTest {
             boolean replaces = find(replica).isEmpty() || random.nextInt(3) == 0;
             steps.add(replica.name() + (replaces ? " writes " : " updates to ") + PlainValues.of(record));
             records.add(record);
+            Optional<R> before = find(replica);
+            Set<Field> fields = document.snapshot().keySet();
             forEachRegister("", record, written::add);
             if (replaces) {
                 document.write(record);
@@ -256,6 +283,24 @@ final class RemovalLawTest {
                 replica.update(transaction -> transaction.document("it").update(type, any -> record));
             }
             assertEquals(Optional.of(record), find(replica));
+            hasAddedField |= before.isPresent()
+                    && (!fields.containsAll(document.snapshot().keySet()) || replacesAPart(before.get(), record));
+        }
+
+        /* An optional record that gets new values in all its registers is added again. */
+        private boolean replacesAPart(R before, R after) {
+            return RecordType.of(type).parts().stream()
+                    .anyMatch(part -> part.valueIn(before) instanceof Optional<?> old
+                            && old.orElse(null) instanceof Record
+                            && !old.equals(part.valueIn(after))
+                            && Collections.disjoint(valuesIn(old), valuesIn(part.valueIn(after))));
+        }
+
+        private static Set<String> valuesIn(@Nullable Object record) {
+            Set<String> values = new HashSet<>();
+            forEachRegister("", record, values::add);
+            values.removeIf(value -> value.endsWith(" = null") || value.endsWith(" = Optional.empty"));
+            return values;
         }
 
         private void check(Replica replica, boolean mayBeAbsent) {
