@@ -4,6 +4,15 @@ package org.crdt4j.error;
 /**
  * Thrown if two replicas use the same identity, or if a replica has lost events that it had already sent, as with a restored backup. The
  * message says what to do.
+ *
+ * <p>A replica whose storage was restored unnoticed gives its new writes the numbers of the lost writes, which only its peers still have.
+ * It normally repairs that by moving the new writes to a new identity. It cannot move them, and refuses all peers, if it has dropped a
+ * deleted object since the restore, or has changed a movable list, a rich text, an operation-based object, or a counter inside a very
+ * large map or document.
+ *
+ * <p>The replicas that have the new writes and those that have the lost writes refuse each other in three further cases: the restored
+ * replica has sent its new writes to a peer that lacks the lost ones, it has changed very many objects, or it has written, taken a
+ * snapshot and restarted. docs/internals/sync-protocol.md has the sizes, and docs/operate/production.md the remedy.
  */
 public final class DuplicateReplicaException extends CrdtException {
 

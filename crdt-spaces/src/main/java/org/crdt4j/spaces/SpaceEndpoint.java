@@ -203,7 +203,14 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             return this;
         }
 
-        /** Sets the size of a message, 16 MiB by default. Clients divide larger uploads, except for one value or one operation-based object. */
+        /**
+         * Sets the size of a message, 16 MiB by default. Clients divide larger uploads, except for one value or one operation-based object.
+         *
+         * <p>The messages of all clients share parts of the heap. Uploads above 16 KiB that are being checked and stored get a sixteenth,
+         * and those above 512 KiB a quarter; further ones wait for their turn. Messages above 64 KiB that are arriving or waiting get a
+         * quarter; beyond that, the device connects again later. Requests above 16 KiB that wait behind your own adapter of
+         * {@code SocketSession} get a sixteenth, and those above 512 KiB a quarter; beyond that, the device tries again later.
+         */
         public Builder<U> maxMessageBytes(int bytes) {
             maxMessageBytes = (int) checked(bytes, "maxMessageBytes");
             return this;
@@ -243,6 +250,10 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
          *       sockets may queue half as much again. Reading a space from the database and making its snapshot also take memory outside the
          *       budget.
          * </ul>
+         *
+         * <p>The spaces that are being loaded may have a quarter of the memory in stored bytes, or be one space of any size; further
+         * spaces above 64 KiB wait for their turn. Of a broken download, a device keeps up to 16,384 blocks, about 160 MB, and downloads
+         * the rest again.
          */
         public Builder<U> maxWaitingBytes(long bytes) {
             maxWaitingBytes = checked(bytes, "maxWaitingBytes");

@@ -162,6 +162,11 @@ public final class SpacesBuilder {
      * Drops the traces of removed data after some time, in every space; see {@link ReplicaBuilder#forgetAfter}. By default they stay. Give all
      * servers and clients the same time, longer than a device stays offline. To hear of changes that come later, call {@code replicas(replica
      * -> replica.onLateChange(listener))}.
+     *
+     * <p>A space with clients keeps the names of deleted objects longer, because a client that has missed a deletion would otherwise have
+     * to download the whole space. The server drops them after {@code forgetAfter}, or when they are very many or take about a fifth of
+     * the space's heap. A device keeps them in case the server is restored, until it learns that {@code forgetAfter} has dropped them
+     * there.
      */
     public SpacesBuilder forgetAfter(Duration time) {
         Replica.builder(name).forgetAfter(time); // refuses a bad argument now

@@ -175,6 +175,8 @@ public final class GossipNode implements AutoCloseable {
      *
      * <p>A node without data waits as long as a seed is silent or refuses it. Peers of 0.1.0 and 0.2.0 count as having the data.
      *
+     * <p>{@code replica.catchUp()} reports the progress of the first transfer, which starts again if its connection breaks.
+     *
      * @return whether it has the data
      */
     public boolean hasData() {
@@ -296,6 +298,8 @@ public final class GossipNode implements AutoCloseable {
      * <p>Unless the node returns within seconds, the other members consider it dead, and dial it occasionally while they remember it. The
      * replica keeps its identity and its rights in bounded counters, so a process without a storage should end with {@link #leave()}.
      * Only a replica that has adopted an identity with rights, and has changed no bounded counter since, passes that identity on.
+     *
+     * <p>A node with a storage does not wait for members whose ports are closed.
      */
     @Override
     public void close() {
@@ -396,6 +400,11 @@ public final class GossipNode implements AutoCloseable {
 
         /**
          * Adds addresses of other nodes. The node's own address is ignored, so all nodes can have the same list.
+         *
+         * <p>The node tries all addresses of a host name, and looks the name up again every 15 to 30 s, through the JDK's cache
+         * ({@code networkaddress.cache.ttl}). It treats the answer of {@code seedsFrom} in the same way. If a load balancer leads to the
+         * node itself or to another node without data, the node tries 16 times. If it has reached only itself, it keeps trying after
+         * pauses of up to 30 s.
          *
          * @param addresses as {@code host:port} or {@code [ipv6]:port}
          */

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Concurrent updates share one flush to the disk (group commit). Opening and snapshots take O(stored data), and updates continue during a
  * snapshot; an update takes O(its bytes). Only {@link #force} may be called by several threads at once.
+ *
+ * <p>For a copy, {@code report().copied()} is true. The original directory keeps its identity and its rights in bounded counters, and can
+ * still be started.
  */
 public final class DurableStorage implements Storage {
 

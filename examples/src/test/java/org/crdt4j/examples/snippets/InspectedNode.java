@@ -8,7 +8,6 @@ import org.crdt4j.replica.Replica;
 
 public class InspectedNode {
     public static void main(String[] arguments) throws IOException {
-        // snippet: inspector
         try (Replica replica = Replica.builder("eu").open();
                 GossipNode node = GossipNode.builder(replica).start();
                 Inspector inspector = Inspector.attach(node).listen(0)) { // 0 takes any free port
@@ -16,6 +15,5 @@ public class InspectedNode {
             System.out.println("open " + inspector.url() + " and press Enter to stop");
             System.in.read();
         }
-        // end
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: service
 import java.util.concurrent.CountDownLatch;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
@@ -11,6 +10,7 @@ public class Service {
     public static void main(String[] seeds) throws InterruptedException {
         Replica replica = Replica.builder("eu").open();
         GossipNode node = GossipNode.builder(replica).seeds(seeds).start();
+        // snippet: service
         Thread end = new Thread(() -> {
             node.leave(); // with a storage, call close() instead
             System.out.println(node.unconfirmedAtClose() + " changes were not handed over");
@@ -19,6 +19,6 @@ public class Service {
         Runtime.getRuntime().addShutdownHook(end); // runs at SIGTERM and Ctrl-C
         System.out.println("eu listens on " + node.address());
         new CountDownLatch(1).await(); // without it the process would end here
+        // end
     }
 }
-// end

@@ -11,7 +11,6 @@ public class SpacesOnPostgres {
     public static void main(String[] arguments) {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(arguments[0]);
-            // snippet: databases-postgres
             try (Spaces spaces = Spaces.builder("shop-1")
                     .store(JdbcStore.of(pool).createSchema())
                     .open()) {
@@ -19,7 +18,6 @@ public class SpacesOnPostgres {
                 ann.confirm(() -> ann.counter("visits").increment()).join(); // waits for the commit
                 System.out.println(ann.counter("visits").value()); // prints 1, and 2 in the next run
             }
-            // end
         }
     }
 }

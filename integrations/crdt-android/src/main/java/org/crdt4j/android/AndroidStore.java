@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A process that is killed frees the file at once. A large value or snapshot is stored in parts, since Android cannot read a row
  * of several megabytes. When a space leaves the device, its content is overwritten and the file shrinks. {@code JdbcStore} cannot
  * read the file.
+ *
+ * <p>After a restore, a client gets what it lacks, and sends what the backup had not sent. The old phone may stay in use.
+ *
+ * <p>Without a server, the rights of a bounded counter stay with the identities of earlier starts. Call its {@code requestRights} to get
+ * them from the file, and {@code decrement} when that has returned true.
  */
 public final class AndroidStore implements Store {
 

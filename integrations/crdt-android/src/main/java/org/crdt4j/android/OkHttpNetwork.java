@@ -14,7 +14,11 @@ import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
 
-/** Connects a client to its server by OkHttp; see {@link org.crdt4j.spaces.SpacesBuilder#server}. Thread-safe. */
+/**
+ * Connects a client to its server by OkHttp; see {@link org.crdt4j.spaces.SpacesBuilder#server}. Thread-safe.
+ *
+ * <p>OkHttp reads a whole message before the client can refuse it for its size.
+ */
 public final class OkHttpNetwork implements ClientNetwork {
 
     /* An HTTP client has threads and a pool of connections, so all share one. */

@@ -28,6 +28,11 @@ import org.jspecify.annotations.Nullable;
  * and keeps to it whatever the search path of a later connection is. {@link #inSchema} names the schema instead.
  *
  * <p>After restoring a backup, run {@code delete from crdt_identity} before any process connects.
+ *
+ * <p>If the log says that the store cannot listen, or receives no notifications, check that the second source of {@link #of(DataSource,
+ * DataSource)} can log in, and leads to the same database as the pool. If it says that the queue of notifications is half full, end the
+ * session that listens and stays in a transaction; {@code pg_stat_activity} shows it. HikariCP's {@code leakDetectionThreshold} reports
+ * the listening connection as a leak, which a second source avoids.
  */
 public final class JdbcStore implements Store {
     private interface Call<R extends @Nullable Object> {
@@ -106,6 +111,8 @@ public final class JdbcStore implements Store {
      * Names the schema of PostgreSQL that has the tables, or in which {@link #createSchema()} creates them, and returns this store. The search
      * path then has no effect. Call it before any other method.
      *
+     * <p>The followers of stores in different schemas keep separate progress, also under one name.
+     *
      * @param name the exact name of a schema that exists, without quotes
      * @throws IllegalStateException if the store has been used
      */
@@ -132,6 +139,8 @@ public final class JdbcStore implements Store {
      *
      * <p>A follower finds and creates its own tables by the same rules, with one exception. If both the current schema and a later one
      * have tables for spaces, the tables of followers in the later one belong to the other store, so the follower creates its own.
+     *
+     * <p>Tables that the followers of 0.4.0 have created count as those of a migration.
      *
      * @throws IllegalStateException if only a later schema of the search path has tables, and this method has created those. They may hold
      *     the spaces of this application or of another, so choose with {@link #inSchema}

@@ -48,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * a listener keeps its shard open.
  *
  * <p>Thread-safe.
+ *
+ * <p>A process that is killed while it writes a large change blocks the readers of that shard for up to 40 s.
  */
 public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
 
@@ -115,6 +117,8 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
 
     /**
      * Returns the shard of an object, without opening it. Work on many objects is far faster if it is sorted by shard.
+     *
+     * <p>{@code names}, {@code onChange} with a prefix, and {@code typeConflicts} work within the shard with this number.
      *
      * @param object the name of the object
      * @return the number of the shard, which is that of its partition
@@ -214,7 +218,10 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      * copied. If this throws, the copy is incomplete; delete its topics.
      *
      * <p>With a multiple of the present number and the same {@code together}, objects of all types are copied exactly. With any other number their
-     * values are written again, which is possible for the types that docs/integrations/kafka.md lists.
+     * values are written again, which is possible for sets, maps, counters, texts and documents.
+     *
+     * <p>Types that cannot be set to a given value, such as bounded counters and logs, are then refused.
+     * Old read tokens are not valid in the new topics.
      *
      * @param target has the name of the new topics and their shards, and the same codec and types
      * @throws KafkaObjectsException if its topics have been used, or a shard cannot be read or written

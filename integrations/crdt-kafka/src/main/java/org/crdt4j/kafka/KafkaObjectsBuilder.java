@@ -148,7 +148,7 @@ public final class KafkaObjectsBuilder {
      * Sets the maximum total size of the open shards, by default a sixteenth of the maximum heap. Beyond that, the least
      * recently used shards are closed. A single shard is opened whatever its size.
      *
-     * @param most the size of their encoded states; on the heap they take about eight times as much, and more if the codec compresses
+     * @param most the size of their encoded states; on the heap they take 8 to 12 times as much, and more if the codec compresses
      */
     public KafkaObjectsBuilder openBytes(long most) {
         if (most < 1) {
@@ -209,6 +209,9 @@ public final class KafkaObjectsBuilder {
     /**
      * Accepts new topics that can lose confirmed changes when a broker fails: those with one replica in a cluster of several brokers, with
      * {@code min.insync.replicas=1} or with unclean elections. Such topics are always accepted, with a warning, once they have been used.
+     *
+     * <p>If a managed service refuses {@code min.insync.replicas} and {@code unclean.leader.election.enable}, {@code open} creates the
+     * topics with the values of the service.
      */
     public KafkaObjectsBuilder acceptWeakTopics() {
         acceptsWeakTopics = true;

@@ -29,6 +29,9 @@ import org.crdt4j.yjs.endpoint.YLimits;
  * <p>Each document is merged as one change, or refused by name. So an import can be repeated: it adds what is new at the source, and keeps
  * what was edited here. A document that was deleted here comes back. The methods return when all is stored, and throw the exceptions of
  * {@link org.crdt4j.spaces.Space#confirm} if that fails.
+ *
+ * <p>The import refuses a document that is damaged, incomplete or in version 2 of the Yjs format. It also refuses one that has got its
+ * content from the hook {@code firstContent} here, since the text would be there twice.
  */
 public final class YImport {
 

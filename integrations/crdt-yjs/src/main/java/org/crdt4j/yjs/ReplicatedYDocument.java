@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * A Yjs document as an object of a replica: synchronised between nodes and stored like any other object. Thread-safe.
  *
  * <p>A replica that can receive documents before it has created a handle needs the {@linkplain #type type} registered.
+ *
+ * <p>{@code replica.plainValue(name)} returns the shared types as plain values: a tree as the JSON of ProseMirror, and a formatted text as
+ * that of Quill.
  */
 public final class ReplicatedYDocument {
 
@@ -97,6 +100,8 @@ public final class ReplicatedYDocument {
      * Returns a handle whose edits can be undone: {@code page.update(YDocument::undo)}. It records the edits of this replica from the first
      * one through such a handle, until the replica is closed. In a transaction, only the edits of that transaction can be undone.
      *
+     * <p>An undo keeps what others have written, and the elements that contain it.
+     *
      * @param newSteps the greatest number of steps; their deleted content stays in memory
      * @return a handle of the same document
      */
@@ -110,6 +115,8 @@ public final class ReplicatedYDocument {
     /**
      * Returns a handle whose first change also makes the document {@linkplain YDocument#keepDeleted keep its deleted content}, at all
      * replicas and for good.
+     *
+     * <p>Browsers see the setting as the empty type {@code crdt4j:keep-deleted}.
      *
      * @return a handle of the same document
      */
@@ -156,6 +163,8 @@ public final class ReplicatedYDocument {
     /**
      * Deletes the document of this name at all nodes, and disconnects its browsers. Edits that other nodes accept before they receive the
      * deletion are dropped too. A later edit creates a new document. See {@link ReplicatedOperations#delete}.
+     *
+     * <p>Listeners get a change with {@code isDeletion()}.
      */
     public void delete() {
         operations.delete();

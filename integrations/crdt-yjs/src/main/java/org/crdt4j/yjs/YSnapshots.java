@@ -8,6 +8,9 @@ import org.crdt4j.yjs.wire.ByteInput;
 /**
  * Opens snapshots of Yjs. A snapshot has no content: it says which parts of a document existed at one moment, and which were deleted. So it
  * needs an update of the document from that moment or later, written with {@code gc: false}.
+ *
+ * <p>{@code document.restore(earlier)} makes an opened snapshot the present content. To stop keeping deleted content, restore the content
+ * into a new document.
  */
 public final class YSnapshots {
 

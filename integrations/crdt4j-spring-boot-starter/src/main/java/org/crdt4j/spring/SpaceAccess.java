@@ -6,7 +6,12 @@ import java.util.Optional;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.sync.Access;
 
-/** The bean that says what clients may do at {@code crdt4j.spaces.endpoint.path}. */
+/**
+ * The bean that says what clients may do at {@code crdt4j.spaces.endpoint.path}.
+ *
+ * <p>With a form login, messages on the socket keep the HTTP session alive, and a logout closes the socket. With Spring Session, the page
+ * needs a periodic request to stay logged in.
+ */
 @FunctionalInterface
 public interface SpaceAccess {
 

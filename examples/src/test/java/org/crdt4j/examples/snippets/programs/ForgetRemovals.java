@@ -8,7 +8,6 @@ import org.crdt4j.replica.ReplicatedMap;
 
 public class ForgetRemovals {
     public static void main(String[] arguments) {
-        // snippet: forget-after
         try (Replica shop = Replica.builder("shop")
                 .forgetAfter(Duration.ofDays(30))
                 .onLateChange(late -> System.out.println("please check " + late.object()))
@@ -22,6 +21,5 @@ public class ForgetRemovals {
             prices.put("tea", 300, lastWeek); // a write that arrives a week late
             System.out.println(prices.snapshot()); // prints {}
         }
-        // end
     }
 }

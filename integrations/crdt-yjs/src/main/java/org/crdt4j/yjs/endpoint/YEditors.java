@@ -41,6 +41,12 @@ import org.jspecify.annotations.Nullable;
  * empty token, and the page hears of a refusal after 5 seconds. Once a socket has carried a token, each document on it needs one.
  * Version 2 cannot be told that a document is closed, so it gets the reason in {@code onAuthenticationFailed}, also for a deletion.
  * Version 3 with a token looks the same to the server, and gets both that call and {@code onClose}.
+ *
+ * <p>To connect another WebSocket library, use {@code YEndpoint}, which speaks the protocol of y-websocket for the documents of a replica.
+ *
+ * <p>When the server begins to refuse edits for lack of memory, a Hocuspocus provider gets the stateless message
+ * {@code {"crdt4j":"no-memory","reason":"..."}}. The page keeps its edits, and the server asks for them again. They are stored when
+ * {@code unsyncedChanges} is 0.
  */
 public final class YEditors implements SocketEndpoint, AutoCloseable {
 
@@ -347,7 +353,13 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
             return this;
         }
 
-        /** Sets the listener for stateless messages. While it runs, the later messages of the sender for that document wait. */
+        /**
+         * Sets the listener for stateless messages. While it runs, the later messages of the sender for that document wait.
+         *
+         * <p>A page sends one with {@code provider.sendStateless(text)} of Hocuspocus. Answer that page with {@code message.reply(text)}
+         * or {@code editor.sendStateless(text)}, and all pages of a document with {@link YEditors#broadcast}. Without a listener such
+         * messages are ignored.
+         */
         public Builder onStateless(Consumer<? super YMessage> listener) {
             hooks.onStateless = Objects.requireNonNull(listener, "listener");
             return this;
@@ -356,6 +368,9 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         /**
          * Sets the listener for messages of the application's own kinds: 4 or more with y-websocket, 11 or more with Hocuspocus. While it runs,
          * the later messages of the sender for that document wait. Without a listener such messages are ignored.
+         *
+         * <p>Send a message to one page with {@code editor.send(kind, bytes)}. To reach all pages of a document at this process, loop over
+         * {@link YEditors#connected}.
          */
         public Builder onCustomMessage(Consumer<? super YCustomMessage> listener) {
             hooks.onCustomMessage = Objects.requireNonNull(listener, "listener");
@@ -397,6 +412,9 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
          * <p>A document that was never written, or has only its first content, causes no call. An update does not count as an edit while it
          * cannot be applied because an earlier update is missing. But a document that was deleted and has got first content again does cause
          * a call, in which {@link YChangedDocument#isEdited} is false. An import and the edits of Java code cause a call without authors.
+         *
+         * <p>The listener is called by a follower named {@code editors:doc/}, but not in an SQL transaction. The table
+         * {@code crdt_follower_space} shows the waiting documents with their last exception.
          *
          * @param listener is called at least once after the last change: if it throws or its process ends, the call is repeated. It is called
          *     for several documents at once, and one at a time for each. Edits do not wait for it

@@ -6,7 +6,14 @@ import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.yjs.UpdateSize;
 import org.crdt4j.yjs.YDocument;
 
-/** What editors may send. Immutable. */
+/**
+ * What editors may send. Immutable.
+ *
+ * <p>Some limits have no setting. A message may have nine eighths of {@code documentBytes}, or an eighth before the access function has
+ * granted access, but always 1 MiB; a larger one closes the connection with code 1009. Code 4413 answers a state vector above both an
+ * eighth of {@code documentBytes} and 1 MiB, more than 4 MiB of updates that wait for missing ones, more than 20,000 clients in an update,
+ * and more than about 10,000 concurrent insertions at one position.
+ */
 public final class YLimits {
 
     private static final int LARGEST_DOCUMENT = 1 << 30;
@@ -76,6 +83,10 @@ public final class YLimits {
      *       that moment. For a larger one, {@code YChange.types()} throws a {@code LimitExceededException}; the change is stored and passed on
      *       all the same.
      * </ul>
+     *
+     * <p>Only updates that take more than 128 KiB count towards the amount that all documents share. If that is used up, the browser is
+     * asked again after some seconds. Copies of more than 128 KiB for running calls of {@code onChanged} may take half of this size, or be
+     * one copy of any size; further calls with such copies wait.
      */
     public YLimits withHeapBytes(long bytes) {
         if (bytes < 1) {
