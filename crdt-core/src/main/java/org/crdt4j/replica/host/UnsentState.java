@@ -20,7 +20,9 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Message;
@@ -28,6 +30,7 @@ import org.crdt4j.replica.queue.QueueLog;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upload.EmptyEvents;
+import org.crdt4j.replica.upload.KeptState;
 import org.crdt4j.replica.upload.LinkedObjects;
 import org.crdt4j.replica.upload.PushJoin;
 import org.crdt4j.replica.upload.Uploads;
@@ -43,6 +46,15 @@ public final class UnsentState {
      */
     @InternalApi
     public record Lost(List<byte[]> parts, List<byte[]> additions) {}
+
+    /**
+     * Work that returns to its space as a state.
+     *
+     * @param state the messages for the replica and its log
+     * @param changes the messages from which the {@linkplain OwnChanges#notes notes} for that state are made
+     */
+    @InternalApi
+    public record Returning(List<byte[]> state, List<byte[]> changes) {}
 
     private final ReplicaHost host;
     private final ReplicaState state;
@@ -60,9 +72,11 @@ public final class UnsentState {
      * Returns an upload with the confirmed changes that a server lacks, and with no others; empty if the log cannot tell them apart.
      *
      * @param log its settings give an identity of the device that has no events
+     * @param initial supplies the initial content that was written on the device
      */
     public Optional<Lost> lost(
             Supplier<UnsentQueue.Log> log,
+            Supplier<List<byte[]>> initial,
             VersionVector server,
             VersionVector confirmed,
             int partBytes,
@@ -75,16 +89,17 @@ public final class UnsentState {
             return Optional.of(new Lost(List.of(), List.of()));
         }
         UnsentQueue.Log whole = log.get();
-        return messages.divide(messages.read(whole.messages(), whole.replacements()), confirmed)
-                .map(divided -> {
-                    try (Replica copy = queue.read(objects, withWithdrawals(divided), whole.settings())) {
+        List<Message> all = messages.read(whole.messages(), whole.replacements());
+        Optional<QueueLog.Parts> divided = messages.divide(all, confirmed);
+        List<Message> asMade = divided.map(QueueLog.Parts::confirmed).orElse(List.of());
+        return divided.map(parts -> queue.read(objects, withWithdrawals(parts), whole.settings()))
+                .or(() -> new ConfirmedCopy(queue, objects, confirmed.meet(state.version()))
+                        .read(messages.read(initial.get(), List.of()), all, whole.settings()))
+                .map(copy -> {
+                    try (copy) {
                         List<byte[]> parts = ReplicaHost.of(copy)
                                 .sending()
-                                .upload(
-                                        server,
-                                        partBytes,
-                                        wholeBytes,
-                                        () -> messages.encodePlainly(divided.confirmed()));
+                                .upload(server, partBytes, wholeBytes, () -> messages.encodePlainly(asMade));
                         return new Lost(
                                 parts,
                                 messages.encode(pushesIn(parts)
@@ -92,6 +107,36 @@ public final class UnsentState {
                                         .toList()));
                     }
                 });
+    }
+
+    /**
+     * Turns work that was taken from a state into a state again. In a log, each of its pushes would count as a transaction, and could be refused
+     * or held back without the others. Changes nothing.
+     *
+     * @return empty if the work has another form, or if the replica cannot take it
+     */
+    public Optional<Returning> returning(List<byte[]> work, ReplicaBuilder settings) {
+        KeptState kept = KeptState.of(messages.read(work, List.of())).orElse(null);
+        if (kept == null) {
+            return Optional.empty();
+        }
+        List<Message> present = messages.read(stateOf(host.replica), List.of());
+        try (Replica copy = queue.read(host.log().objectsIn(work), present, settings)) {
+            checkCovers(copy, state.version());
+            SharedLog log = ReplicaHost.of(copy).log();
+            if (!work.stream().allMatch(message -> log.replayOne(message).outcome() == Reaction.Outcome.APPLIED)) {
+                return Optional.empty();
+            }
+            ReplicaHost.of(copy).atomically(() -> {
+                var history = copy.parts().state().history();
+                history.recent().clear();
+                history.atomic().clear();
+                kept.links().forEach(history.atomic()::add);
+                return true;
+            });
+            return Optional.of(
+                    new Returning(copy.deltasSince(state.version()), messages.encodePlainly(kept.withoutGaps())));
+        }
     }
 
     /* A snapshot may have initial content that the device has given up since, and that no rule has accepted. */

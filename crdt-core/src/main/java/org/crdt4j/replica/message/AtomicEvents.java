@@ -129,6 +129,12 @@ public final class AtomicEvents {
         }
     }
 
+    /** Forgets all events. */
+    public void clear() {
+        latest = Collections.emptyMap();
+        byName = Collections.emptyMap();
+    }
+
     /** Gives an event another origin. */
     public void rename(Event event, ReplicaId origin) {
         remove(new Group(event));

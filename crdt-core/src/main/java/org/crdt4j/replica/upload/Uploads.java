@@ -3,11 +3,14 @@ package org.crdt4j.replica.upload;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
@@ -18,6 +21,7 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -95,7 +99,30 @@ public final class Uploads {
         }
         DotlessChanges known = dotless.get();
         Map<Effect.Key, Message.Row> rows = known.completeIn(state); // first, since the next step may make events
-        return messages(known.replace(pushesOfState(seen, maxBytes, maxBytes), rows), maxBytes);
+        List<Message.AnyPush> ofState = known.replace(pushesOfState(seen, maxBytes, maxBytes), rows);
+        List<byte[]> kept = messages(withWholeInitialContent(ofState, stored), maxBytes);
+        if (!kept.isEmpty()) {
+            kept.addAll(KeptState.linksSince(seen, state));
+        }
+        return kept;
+    }
+
+    /* A state lacks the initial content that the user has removed, and a rule may still refuse that removal. */
+    private List<Message.AnyPush> withWholeInitialContent(List<Message.AnyPush> ofState, List<byte[]> stored) {
+        Set<ReplicaId> origins = ofState.stream()
+                .map(Message.AnyPush::origin)
+                .filter(origin -> InitialIds.is(InitialIds.Kind.CONTENT, origin))
+                .collect(Collectors.toSet());
+        Map<ReplicaId, Message.AnyPush> whole = new LinkedHashMap<>();
+        stored.stream()
+                .flatMap(bytes -> PushJoin.pushesIn(state.codec().decode(MessageFormat.INSTANCE, bytes)).stream())
+                .filter(push -> origins.contains(push.origin())
+                        && push.first() == 1
+                        && push.last() == state.version().get(push.origin()))
+                .forEach(push -> whole.putIfAbsent(push.origin(), push));
+        return Stream.concat(
+                        whole.values().stream(), ofState.stream().filter(push -> !whole.containsKey(push.origin())))
+                .toList();
     }
 
     /* returns none unless a server can take all */

@@ -59,6 +59,11 @@ final class DeviceLog {
         }
     }
 
+    /** Includes initial content as it was written. A snapshot may have merged it with its edits. */
+    void beginWith(List<byte[]> content) {
+        messages.addAll(0, content);
+    }
+
     /** Includes messages that the replica is about to receive. */
     void expect(List<byte[]> arriving) {
         messages.addAll(arriving);

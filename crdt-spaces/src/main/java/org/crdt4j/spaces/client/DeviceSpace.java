@@ -5,6 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -16,6 +17,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.host.UnsentState;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Replay;
@@ -148,8 +150,18 @@ final class DeviceSpace extends LoadedSpace {
     boolean putBack(List<byte[]> work) {
         AtomicBoolean isWhole = new AtomicBoolean();
         grow(unconfirmed.receive(DeviceLog.RETURNED, log -> {
-            log.addAll(work);
-            isWhole.set(Replay.apply(replica(), work) == null);
+            Optional<UnsentState.Returning> asState = ReplicaHost.of(replica())
+                    .unsent()
+                    .asState()
+                    .returning(work, context.settings().replica(name()));
+            asState.ifPresent(returning -> {
+                DeviceLog before = readLog();
+                before.expect(returning.changes());
+                UnsentNotes.write(client, name(), generation().number(), reader -> before.changes());
+            });
+            List<byte[]> messages = asState.map(UnsentState.Returning::state).orElse(work);
+            log.addAll(messages);
+            isWhole.set(Replay.apply(replica(), messages) == null);
         }));
         return isWhole.get();
     }

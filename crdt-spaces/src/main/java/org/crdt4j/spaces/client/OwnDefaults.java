@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.client;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,13 @@ final class OwnDefaults {
                         && !InitialContent.isWithdrawnIn(inWork, origin)
                         && present.get(origin) == 0
                         && initialised.contains(InitialContent.objectOf(origin)));
+    }
+
+    /** Returns the initial events of some identities, as far as they were made on this device. */
+    static List<byte[]> writtenIn(Client client, String space, Collection<ReplicaId> identities) {
+        return new Claims(client.spaces.deviceStore(), space)
+                .messagesOf(
+                        identities.stream().filter(InitialContent::isInitial).toList());
     }
 
     /** Claims the initial content in work that returns to its space. The first claims were deleted with the space. */

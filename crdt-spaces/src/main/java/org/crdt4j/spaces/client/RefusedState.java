@@ -183,10 +183,8 @@ final class RefusedState {
     /* No server may ever get the initial content that the device has given up. Without its pushes, the log would never be a queue again. */
     private List<byte[]> droppedContent() {
         InitialContent initial = ReplicaHost.of(loaded.replica()).initial();
-        List<byte[]> content = new Claims(client.spaces.deviceStore(), track.space)
-                .messagesOf(initial.withdrawnUnsent(refusal.server()).origins().stream()
-                        .filter(InitialContent::isContent)
-                        .toList());
+        List<byte[]> content = OwnDefaults.writtenIn(
+                client, track.space, initial.withdrawnUnsent(refusal.server()).origins());
         return concat(content, content.stream().map(initial::withdrawalOf).toList());
     }
 

@@ -106,8 +106,10 @@ final class SpaceDeletion implements LastChanges.Keeper {
                 && last.version.equals(replica.version())) { // taking the changes again might make events again
             return new Taken(rest.head, last.version, last.edits, last.changes, last.sources);
         }
-        OwnChanges.Sources sources =
-                DeviceSpace.of(loaded).readLog().sources(UnsentNotes.read(store, track.space, atServer));
+        DeviceLog log = DeviceSpace.of(loaded).readLog();
+        log.beginWith(OwnDefaults.writtenIn(
+                client, track.space, ReplicaHost.of(replica).initial().inDoubt(atServer)));
+        OwnChanges.Sources sources = log.sources(UnsentNotes.read(store, track.space, atServer));
         OwnChanges changes = client.tracks.hasOwnEvents(track, atServer, replica.version())
                 ? OwnChanges.since(replica, atServer.meet(replica.version()), sources)
                 : OwnChanges.NONE;

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
@@ -57,8 +58,13 @@ final class UnsentNotes {
     }
 
     /** Writes the notes for a log that a snapshot is about to replace, or deletes them if all was sent. */
-    @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
     static void write(Client client, String space, LogRead whole) {
+        write(client, space, whole.head.generation(), whole::messages);
+    }
+
+    /** Like the other form, for the messages that a function returns with the help of an empty replica. */
+    @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
+    static void write(Client client, String space, int generation, Function<Replica, List<byte[]>> log) {
         Store store = client.spaces.deviceStore();
         Track track = client.tracks.byName.get(space);
         byte[] before = store.mark(space, MARK);
@@ -73,12 +79,12 @@ final class UnsentNotes {
             List<byte[]> parts = new ArrayList<>(List.of(version.toBytes()));
             try (Replica reader = settings.open()) {
                 parts.addAll(OwnChanges.notes(
-                        atServer, new OwnChanges.Sources(whole.messages(reader), notesIn(before, atServer), settings)));
+                        atServer, new OwnChanges.Sources(log.apply(reader), notesIn(before, atServer), settings)));
             }
             writes.put(MARK, Entries.pack(parts));
         } else if (before == null) {
             return;
         }
-        store.mark(space, whole.head.generation(), MARK, before, writes); // otherwise another program has written them
+        store.mark(space, generation, MARK, before, writes); // otherwise another program has written them
     }
 }

@@ -121,6 +121,7 @@ final class UploadParts {
                 .asState()
                 .lost(
                         this::logWithNewIdentity,
+                        () -> OwnDefaults.writtenIn(client, track.space, backlog.confirmed.origins()),
                         server.join(track.heldBack.refusedContent()),
                         backlog.confirmed,
                         partBytes,
