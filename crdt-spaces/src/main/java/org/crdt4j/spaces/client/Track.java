@@ -294,6 +294,9 @@ final class Track {
     void refuse(SyncReason reason) {
         phase = new Phase.Refused(reason);
         retries.refused();
+        if (server != null) { // the answer to an earlier upload may have been lost
+            receipts.completeStored(server);
+        }
         receipts.failWaiting(reason);
     }
 
