@@ -247,7 +247,7 @@ public final class DotFun<V> implements DotStore<DotFun<V>>, Reissuable<DotFun<V
         for (int index = 0; index < size(); index++) {
             boolean isNeedless =
                     value(index) instanceof Stamped<?> write && write.value() == null && edit.hadOnlyHeldBack(at);
-            if (edit.isNew(dot(index)) && !isNeedless && edit.keeps(later.covers(dot(index)))) {
+            if (edit.isNew(dot(index)) && !isNeedless && edit.keepsWrite(dot(index), later.covers(dot(index)))) {
                 dots.add(edit.add(dot(index), 1));
                 values.add(value(index));
             }

@@ -2,6 +2,7 @@
 package org.crdt4j.causality;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,7 @@ public final class Reissuing {
      * @param heldBack the events of the edits that are held back
      * @param unseen the events of other users that the states of the edit lack, because it was made on other initial content
      * @param memory lasts from the first attempt to issue this edit to the last
+     * @param notes what the edits of the object leave for its later edits
      */
     @InternalApi
     public record Source(
@@ -46,7 +48,8 @@ public final class Reissuing {
             Predicate<ReplicaId> isDefault,
             DotCover heldBack,
             CausalContext unseen,
-            Map<Object, Object> memory) {}
+            Map<Object, Object> memory,
+            Map<Object, Object> notes) {}
 
     private final Source source;
     private final Purpose purpose;
@@ -54,6 +57,7 @@ public final class Reissuing {
     private final @Nullable IntFunction<Dot> events;
     private final MutableCausalContext context = new MutableCausalContext();
     private final List<Dot> needed = new ArrayList<>(0);
+    private final Map<Dot, Boolean> decided = new HashMap<>(0);
     private long removals;
     private boolean hasLostContent;
     private boolean includesDefaults;
@@ -160,6 +164,22 @@ public final class Reissuing {
         return keepsAll || keepsUnlessRemoved(isInLaterState);
     }
 
+    /** Returns whether the edit {@linkplain #keepAll keeps all} its content. */
+    public boolean keepsAll() {
+        return keepsAll;
+    }
+
+    /** Says whether a new write is still wanted, if its dot cannot tell that because later writes repeat its value. */
+    public void decide(Dot write, boolean isWanted) {
+        decided.put(write, isWanted);
+    }
+
+    /** Like {@link #keeps}, for a write about which its type may have {@linkplain #decide decided}. */
+    boolean keepsWrite(Dot write, boolean isInLaterState) {
+        Boolean isWanted = decided.get(write);
+        return isWanted == null ? keeps(isInLaterState) : keepsUnlessRemoved(isWanted);
+    }
+
     /** Like {@link #keeps}, but also an edit that {@linkplain #keepAll keeps all} loses the content, because its remover cannot name it. */
     public boolean keepsUnlessRemoved(boolean isInLaterState) {
         boolean isKept = isInLaterState || purpose != Purpose.HOLD_BACK;
@@ -253,6 +273,11 @@ public final class Reissuing {
         return purpose == Purpose.SET_ASIDE
                 ? result.get()
                 : (R) source.memory.computeIfAbsent(key, any -> result.get());
+    }
+
+    /** Returns the notes that all edits of the object share. From the first held-back edit on, each makes its first attempt in its turn. */
+    public Map<Object, Object> notes() {
+        return source.notes;
     }
 
     /** Returns the context of the new delta. */

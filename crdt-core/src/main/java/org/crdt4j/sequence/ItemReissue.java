@@ -5,13 +5,17 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.Versions;
@@ -19,9 +23,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts the writes of a {@link MovableList} that are issued again. A write has the whole item, so a move repeats the value and a set repeats
- * the position. What it only repeats is taken from the present item, or it would bring back a part of an edit that is left out. Used once.
+ * the position. What it only repeats is taken from the present item, or it would bring back a part of an edit that is left out.
+ *
+ * <p>A value that is held back stays in the write that has set it and in all its moves, until a later edit removes or overwrites it. If only
+ * the last move kept it, the next step would take that move for an addition, and send the value without its transaction. Used once.
  */
 final class ItemReissue<E> {
+
+    /* Identifies a value in all writes that repeat it. */
+    private record ValueId(String key, HybridTimestamp time) {}
+
+    /* The write that has set a value, with all writes that have this value from it. */
+    private static final class Setter {
+        final Dot dot;
+        final Set<Dot> writes = new HashSet<>();
+        boolean keepsAll;
+
+        Setter(Dot dot) {
+            this.dot = dot;
+        }
+    }
 
     private final Versions<DotMap<String, DotFun<Item<E>>>> at;
     private final Reissuing edit;
@@ -63,10 +84,14 @@ final class ItemReissue<E> {
         Item<E> present = Item.ofAny(at.present().get(edit.names().keyOf(key)));
         DotFun<Item<E>> heldBack = before.keepingDots(edit::isHeldBack);
         Stamped<E> value = own.value();
-        if (repeats(own, before, Item::value)) {
+        boolean isMove = repeats(own, before, Item::value);
+        Setter setter = setterOf(new ValueId(key, value.time()), dot, isMove);
+        if (setter != null && edit.isHeldBack(setter.dot)) {
+            follow(setter, key, dot);
+        } else if (isMove) {
             if (edit.purpose() == Reissuing.Purpose.SET_ASIDE && present == null) {
                 return DotFun.empty(); // the value is not the user's work
-            } else if (present != null && (heldBack.isEmpty() || repeats(own, present, Item::value))) {
+            } else if (present != null) {
                 value = present.value();
             } else {
                 before.forEachDot((origin, event) -> edit.needs(new Dot(origin, event)));
@@ -77,6 +102,34 @@ final class ItemReissue<E> {
         }
         Item<E> item = new Item<>(value, own.place());
         return edit.isOnOtherDefaults() ? besideNeighbour(key, dot, item) : DotFun.of(dot, item);
+    }
+
+    /* An undone removal sets the same value again, so only the first attempt of an edit finds its own setter in the notes. */
+    private @Nullable Setter setterOf(ValueId id, Dot write, boolean isMove) {
+        if (edit.purpose() == Reissuing.Purpose.SET_ASIDE) {
+            return null;
+        }
+        Optional<Setter> setter = edit.once(id, () -> {
+            if (!isMove) {
+                edit.notes().put(id, new Setter(write));
+            }
+            Optional<Setter> latest = Optional.ofNullable((Setter) edit.notes().get(id));
+            latest.ifPresent(found -> found.writes.add(write));
+            return latest;
+        });
+        return setter.orElse(null);
+    }
+
+    /* Lets a write keep a held-back value exactly if its setter does. */
+    private void follow(Setter setter, String key, Dot write) {
+        if (edit.isNew(setter.dot)) {
+            setter.keepsAll = edit.keepsAll();
+        } else {
+            edit.needs(setter.dot);
+        }
+        DotFun<Item<E>> later = Objects.requireNonNullElse(at.after().get(key), DotFun.empty());
+        boolean isStillSet = !later.keepingDots(setter.writes::contains).isEmpty();
+        edit.decide(write, setter.keepsAll || isStillSet);
     }
 
     private static <E> boolean repeats(Item<E> own, DotFun<Item<E>> earlier, Function<Item<E>, Stamped<?>> part) {

@@ -13,8 +13,8 @@ import org.crdt4j.causality.ReplicaId;
  * @param replacements pushes that take the places of those with the same numbers in the log
  * @param additions pushes of new identities, which follow the log
  * @param emptied the events of the entries that have left their places
- * @param setAside entries that leave the space; their pushes are only for reading
- * @param heldBack entries that are held back under a new identity; their pushes are among the additions
+ * @param setAside entries that leave the space
+ * @param heldBack entries that are held back under a new identity, under which the additions have them
  * @param moved all entries that have got a new identity
  * @param reductions those among them that could not go up as they were made, and of which later entries have removed some content
  * @param ended the identities of earlier steps whose entries are no longer held back under them
@@ -35,7 +35,8 @@ public record Reissued<R>(
      * Entries with one outcome.
      *
      * @param entries the events that they had before the step
-     * @param events the events of the pushes
+     * @param events the events that they have afterwards
+     * @param pushes their content on empty objects, only for reading
      */
     @InternalApi
     public record Piece<R>(R reason, CausalContext entries, CausalContext events, List<byte[]> pushes) {}

@@ -89,20 +89,25 @@ public final class Reissuer<R> {
         queue.forEach(push -> take(new QueuedEntry<>(push)));
         additions.addAll(moved == null ? List.of() : moved.pushes);
         leftOut.forEach(this::keepWholeIfPossible);
-        List<Piece<R>> heldBack = new ArrayList<>();
+        Map<Lane, List<QueuedEntry<R>>> stillHeld = new LinkedHashMap<>();
         List<List<QueuedEntry<R>>> groups = held.regroup(leftOut, movedObjects);
         held.staying.forEach(
                 entry -> keepInPlace(entry, entry.issue(Lane.inPlace(Purpose.HOLD_BACK, entry.push.origin()))));
         for (List<QueuedEntry<R>> group : groups) {
-            if (!holdBack(group, heldBack)) {
+            if (!holdBack(group, stillHeld)) {
                 return Optional.empty();
             }
         }
         leftOut.stream().filter(entry -> !entry.is(Outcome.HELD_BACK)).forEach(this::empty);
+        List<Piece<R>> heldBack = new ArrayList<>();
+        stillHeld.forEach(
+                (lane, group) -> heldBack.add(piece(group, eventsOf(lane.pushes), forReading(group, Lane.READER))));
         List<Piece<R>> setAside = pieces().stream().map(this::setAside).toList();
         List<Reduction<R>> reductions = new ArrayList<>();
         losses.forEach((loss, entries) -> reductions.add(new Reduction<>(
-                loss.needsOriginal ? setAside(entries) : piece(entries, List.of()), loss.rest, loss.removers)));
+                loss.needsOriginal ? setAside(entries) : piece(entries, CausalContext.empty(), List.of()),
+                loss.rest,
+                loss.removers)));
         return Optional.of(new Reissued<>(
                 log.encode(replacements),
                 log.encode(additions),
@@ -222,7 +227,7 @@ public final class Reissuer<R> {
     }
 
     /* A group that has lost content may have lost its cause too. So it waits, and is held back again if it has to be. */
-    private boolean holdBack(List<QueuedEntry<R>> group, List<Piece<R>> pieces) {
+    private boolean holdBack(List<QueuedEntry<R>> group, Map<Lane, List<QueuedEntry<R>>> stillHeld) {
         Lane lane = Lane.of(Purpose.HOLD_BACK, identities.get());
         boolean staysHeld = group.stream().noneMatch(entry -> verdicts.released.contains(entry.push.origin()));
         for (QueuedEntry<R> entry : group) {
@@ -241,7 +246,7 @@ public final class Reissuer<R> {
         }
         additions.addAll(lane.pushes);
         if (staysHeld && !lane.pushes.isEmpty()) {
-            pieces.add(piece(group, lane.pushes));
+            stillHeld.put(lane, group);
         }
         return true;
     }
@@ -253,22 +258,25 @@ public final class Reissuer<R> {
     }
 
     private Piece<R> setAside(List<QueuedEntry<R>> entries) {
+        List<Message.AnyPush> pushes = forReading(entries, identities.get());
+        return piece(entries, eventsOf(pushes), pushes);
+    }
+
+    /* On empty objects the entries show only what they have written themselves. */
+    private List<Message.AnyPush> forReading(List<QueuedEntry<R>> entries, ReplicaId identity) {
         Set<ObjectReplay> objects = new HashSet<>();
         entries.forEach(entry -> objects.addAll(entry.objects));
         objects.forEach(ObjectReplay::beginPiece);
-        Lane lane = Lane.of(Purpose.SET_ASIDE, identities.get());
+        Lane lane = Lane.of(Purpose.SET_ASIDE, identity);
         entries.forEach(entry -> lane.push(entry.issue(lane).keep()));
-        return piece(entries, lane.pushes);
+        return lane.pushes;
     }
 
-    private Piece<R> piece(List<QueuedEntry<R>> entries, List<Message.AnyPush> pushes) {
+    private Piece<R> piece(List<QueuedEntry<R>> entries, CausalContext events, List<Message.AnyPush> pushes) {
         MutableCausalContext before = new MutableCausalContext();
         entries.forEach(entry -> before.addAll(entry.events));
         return new Piece<>(
-                Objects.requireNonNull(entries.get(0).verdict).reason,
-                before.snapshot(),
-                eventsOf(pushes),
-                log.encode(pushes));
+                Objects.requireNonNull(entries.get(0).verdict).reason, before.snapshot(), events, log.encode(pushes));
     }
 
     /* Returns the new events of the entry. */

@@ -36,6 +36,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
     /* What the edits that are left out have replaced, apart from those of returned work. That work must not remove it in their place. */
     private final MutableCausalContext replacedByNewer = new MutableCausalContext();
     private final List<StoreEdit> edits = new ArrayList<>();
+    private final Map<Object, Object> notes = new HashMap<>(0);
 
     /* the object with all edits as they were made, and with those that are issued so far */
     private final ObjectEntry<T, D, C> made;
@@ -43,6 +44,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
 
     /* Until an edit is left out, the two are equal, and no edit has to change. */
     private boolean differs;
+    private boolean hasHeldBack;
     private @Nullable Dot lastLeftOut;
 
     private StoreReplay(
@@ -138,7 +140,14 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
             long first = lane.last();
             Reissuing edit = new Reissuing(
                     new Reissuing.Source(
-                            events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, unseen(), memory),
+                            events,
+                            made.contextOf(delta),
+                            names,
+                            InitialIds::isInitial,
+                            heldBack,
+                            unseen(),
+                            memory,
+                            notes),
                     lane.purpose,
                     lane.author,
                     lane.keepsNumbers ? null : lane::next);
@@ -216,15 +225,18 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
             present.joinDelta(delta);
         }
 
-        /* A counter notes in this attempt what a reset would have cancelled at this point. */
+        /* A counter notes in this attempt what a reset would have cancelled at this point, and a list notes which edit has set a value. */
         @Override
         public void leaveOut(boolean isHeldBack) {
             differs = true;
             if (!hasReturned && delta instanceof Causal<?> causal) {
                 replacedByNewer.addAll(causal.context());
             }
-            if (isHeldBack) {
+            hasHeldBack |= isHeldBack;
+            if (hasHeldBack) {
                 Issued unused = issue(Lane.inPlace(Purpose.SEND, events.origin(0)));
+            }
+            if (isHeldBack) {
                 heldBack.addAll(events);
             }
             lastLeftOut = event();

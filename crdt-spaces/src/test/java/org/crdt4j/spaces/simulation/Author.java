@@ -66,7 +66,6 @@ final class Author {
         } else if (target != null && kind < 6 && place.canMove()) {
             place.move(objects, target);
             change.needs.add(target.item.change);
-            target.item.movedBy.add(change);
             record(change, target, "moves " + target.item);
         } else if (!place.is(COUNTS) || place.edits.size() < Edit.MOST_AMOUNTS) {
             Edit item = place.is(ITEMS) && target != null && kind < 15 ? target.item : null;

@@ -60,9 +60,6 @@ final class Edit {
     /** Whether the user has discarded it while no server could take it. */
     boolean isGivenUp;
 
-    /** The changes that have moved its item. A move writes the value again. */
-    final List<Change> movedBy = new ArrayList<>();
-
     Change change;
 
     Edit(int number, String author, Place<?> place, Sort sort, int choice) {

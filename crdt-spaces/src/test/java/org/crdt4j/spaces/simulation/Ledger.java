@@ -115,15 +115,6 @@ final class Ledger {
 
     /** Checks the outcome of every change, and returns how many are stored. */
     long check(Rest rest) {
-        /* A move repeats the value of its item, so the work of a move shows that value, wherever else it is. */
-        edits().filter(edit -> !edit.movedBy.isEmpty() && rest.stored.contains(edit.number))
-                .filter(edit -> edit.place.changes.stream().anyMatch(change -> change.mayBeHeld))
-                .forEach(edit -> rest.aside.remove((Integer) edit.number));
-        for (Edit moved : edits().filter(edit -> !edit.movedBy.isEmpty()).toList()) {
-            while (frequency(rest.aside, moved.number) > 1) {
-                rest.aside.remove((Integer) moved.number);
-            }
-        }
         Map<Change, Outcome> outcomes = new HashMap<>();
         changes.forEach(change -> outcomes.put(change, evidence(change, rest)));
         Set<Change> excused = excused(rest, outcomes);
@@ -201,7 +192,7 @@ final class Ledger {
     private static Stream<Change> removersOfHeld(Change change) {
         return change.mayBeHeld
                 ? change.edits.stream()
-                        .flatMap(edit -> Stream.concat(edit.perhapsReplacedBy.stream(), edit.movedBy.stream()))
+                        .flatMap(edit -> edit.perhapsReplacedBy.stream())
                         .filter(later -> later.author.equals(change.author))
                 : Stream.empty();
     }
