@@ -163,12 +163,13 @@ final class RefusedState {
         UnsentNotes.write(client, track.space, new LogRead(store, track.space, 0));
         LastStep step = new LastStep(
                 LastStep.of(lastStep).number() + 1, client.device.time().instant(), CausalContext.empty());
-        /* The initial content follows the state as a push, so that it can be sent alone. */
+        /*
+         * The state of the server comes first, so that it can be brought back after a restore without the unsent changes. The initial content
+         * follows the state as a push, so that it can be sent alone.
+         */
+        List<byte[]> snapshot = concat(concat(refusal.answer(), next.messages()), concat(content, droppedContent()));
         if (!client.setAsideStore.record(track, lastStep, step, pieces, List.of(), List.of())
-                || !store.snapshot(
-                        track.space,
-                        loaded.head(),
-                        Entries.pack(concat(next.messages(), concat(content, droppedContent()))))) {
+                || !store.snapshot(track.space, loaded.head(), Entries.pack(snapshot))) {
             throw new ReissueStep.Postponed();
         }
         long unused = loaded.unconfirmed().receive(LogRead.REPLACEMENTS, stored -> {

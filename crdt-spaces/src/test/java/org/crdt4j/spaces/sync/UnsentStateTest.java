@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
@@ -29,6 +30,7 @@ final class UnsentStateTest {
     private final Devices devices = new Devices();
     private final MemoryStore database = new MemoryStore();
     private final Set<String> judged = ConcurrentHashMap.newKeySet();
+    private volatile BooleanSupplier isRuleDown = () -> false;
     private final Server server = serverOf(database);
     private final Space office = server.space("s");
 
@@ -37,6 +39,9 @@ final class UnsentStateTest {
                 store,
                 settings -> settings,
                 endpoint -> endpoint.rule((user, upload) -> {
+                    if (store.equals(database) && isRuleDown.getAsBoolean()) {
+                        throw new IllegalStateException("the rule is down");
+                    }
                     judged.addAll(upload.names());
                     return upload.after().set("tools").contains("forbidden")
                             ? Verdict.refuse("wrong")
@@ -185,5 +190,26 @@ final class UnsentStateTest {
         }
         assertEquals(
                 Set.of("forbidden"), onlyWork(ann, "tools").read().set("tools").snapshot());
+    }
+
+    @Test
+    void whatARestoreHasLostIsAlsoBroughtBackApartFromTheRestOfARefusedState() {
+        Processes.done(office.confirm(() -> office.set("staff").add("bob")));
+        Store backup = Devices.backup(database);
+        office.pnCounter("visits").increment(7);
+        office.set("notes").add("of the office");
+        Device ann = readerAfter(space -> {
+            space.set("tools").add("forbidden");
+            space.set("notes").add("of ann");
+        });
+        isRuleDown = () -> !ann.spaces().sync().setAside().isEmpty();
+        grant(Access.WRITE);
+        Line.until(isRuleDown::getAsBoolean);
+
+        Space restored = restore(backup, ann);
+
+        assertEquals(Set.of("tools", "notes", "photo"), judged);
+        assertEquals(7, restored.pnCounter("visits").value());
+        assertEquals(Set.of("of the office", "of ann"), restored.set("notes").snapshot());
     }
 }
