@@ -24,6 +24,7 @@ import org.crdt4j.spaces.sync.SyncReason;
  * Turns the refusal of a part of an upload into verdicts on entries. The server has stored nothing of that part, so the next upload brings the
  * rest. Used once, by the queue of the track.
  *
+ * @param lastEvents those of the refused part
  * @param server the version in the answer
  * @param named the events that the server has named as the cause; perhaps none
  * @param answer the messages of the answer
@@ -31,6 +32,7 @@ import org.crdt4j.spaces.sync.SyncReason;
 record Refusals(
         Track track,
         Phase.Uploading upload,
+        VersionVector lastEvents,
         VersionVector server,
         List<Frame.RefusedEvents> named,
         SyncReason reason,
@@ -57,6 +59,8 @@ record Refusals(
             if (server.equals(upload.from())) { // otherwise another client may have brought back the same changes
                 track.refuse(reason);
             }
+        } else if (upload.plan().isAsMade() && hasReplacedContent()) {
+            track.dropUpload();
         } else if (!named.isEmpty() && reason.kind() == SyncReason.Kind.RULE) {
             return takeOfRule();
         } else if (track.form == UploadForm.LARGE_PARTS) {
@@ -87,6 +91,18 @@ record Refusals(
             }
         }
         return true;
+    }
+
+    /*
+     * The answer may have replaced initial content of the refused part. Its edits then have other numbers and another effect, so the refusal
+     * says nothing about them. The next upload leaves that content out.
+     */
+    private boolean hasReplacedContent() {
+        List<ReplicaId> content =
+                lastEvents.origins().stream().filter(InitialContent::isContent).toList();
+        return !content.isEmpty()
+                && !Collections.disjoint(
+                        content, withBacklog(Backlog::droppedContent).origins());
     }
 
     /* The heap is the only limit for which a server names events. The usual form may be joined changes, whose transactions have to stay whole. */
@@ -183,10 +199,6 @@ record Refusals(
      * entries of other objects come before refused initial content: the next upload shows whether the rule still refuses that.
      */
     private Outcome setAsideSingly(Backlog backlog) {
-        VersionVector dropped = backlog.droppedContent();
-        if (named.stream().anyMatch(each -> !Collections.disjoint(each.events().origins(), dropped.origins()))) {
-            return Outcome.TAKEN; // the answer has replaced the refused initial content, so the next upload differs
-        }
         List<Entry> all = backlog.all();
         Map<Entry, SyncReason> refused = new LinkedHashMap<>();
         EntryIndex index = new EntryIndex(all);

@@ -11,6 +11,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
@@ -285,7 +286,7 @@ final class Round {
             track.dropUpload(); // the next one has the server's time
         } else if (isRefusal && track.phase() instanceof Phase.Uploading upload) {
             track.receipts.completeStored(server);
-            if (!new Refusals(track, upload, server, named, refusalIn(answer), messages).take()) {
+            if (!new Refusals(track, upload, lastEventsOfPart, server, named, refusalIn(answer), messages).take()) {
                 client.rounds.ended(this, true);
                 return;
             }
@@ -311,7 +312,11 @@ final class Round {
         if (server.covers(track.cursor.signed().version())) { // or the next start would not bring back what was lost
             client.cursors.move(track, track.cursor.withTag(answer.tag()));
         }
-        client.rounds.ended(this, true);
+        if (isRefusal) { // it may have led to a step, and the next round may take another
+            after(client.spaces.use(track.space, LoadedSpace::confirmation), () -> client.rounds.ended(this, true));
+        } else {
+            client.rounds.ended(this, true);
+        }
     }
 
     private void partStored(VersionVector server) {

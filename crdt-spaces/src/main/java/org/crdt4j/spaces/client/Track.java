@@ -113,6 +113,9 @@ final class Track {
     /** Whether a state goes up in parts although it fits into one message, because the server has had too little heap for it. */
     boolean dividesState;
 
+    /* The count of the local changes in the last upload whose parts may divide a change. Its event may then be stored without its removals. */
+    private long dividedEdits;
+
     private Phase phase = Phase.IDLE;
 
     /** Creates the track of a space about which nothing is known yet. */
@@ -268,6 +271,9 @@ final class Track {
     void upload(UploadPlan plan, VersionVector from) {
         phase = Phase.Uploading.of(plan, from);
         receipts.cover(plan.edits());
+        if (plan.parts().size() > 1 && !plan.isAsMade()) {
+            dividedEdits = plan.edits();
+        }
     }
 
     /** Records that the present part needs no further request. */
@@ -294,7 +300,7 @@ final class Track {
     void refuse(SyncReason reason) {
         phase = new Phase.Refused(reason);
         retries.refused();
-        if (server != null) { // the answer to an earlier upload may have been lost
+        if (server != null && dividedEdits <= sentEdits) { // the answer to an earlier upload may have been lost
             receipts.completeStored(server);
         }
         receipts.failWaiting(reason);
