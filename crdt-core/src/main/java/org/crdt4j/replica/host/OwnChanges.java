@@ -2,11 +2,14 @@
 package org.crdt4j.replica.host;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.platform.Logger;
@@ -14,6 +17,8 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.upload.DotlessChanges;
 import org.crdt4j.replica.upload.Surroundings;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Changes that a client keeps apart from their replica, since the server has not stored them.
  *
  * @param from the version on which they were made
- * @param to the version of the replica when they were taken
+ * @param to the version to which they lead
  * @param objects the sorted names of the changed objects
  * @param messages the changes, for a replica that has the first version
  * @param surroundings what is needed beside them to {@linkplain #readable read them alone}; it is never sent
@@ -50,8 +55,28 @@ public record OwnChanges(
 
     /** Takes all changes beyond a version. Like an {@linkplain Sending#upload upload}, this may make events. */
     public static OwnChanges since(Replica replica, VersionVector from, Sources sources) {
-        return ReplicaHost.of(replica)
-                .atomically(() -> of(replica, from, messagesSince(replica, from, sources), sources));
+        return ReplicaHost.of(replica).atomically(() -> {
+            OwnChanges all = of(replica, from, messagesSince(replica, from, sources), sources);
+            VersionVector needed = neededOf(replica, from);
+            return new OwnChanges(from.meet(needed), needed, all.objects, all.messages, all.surroundings);
+        });
+    }
+
+    /*
+     * Returns the version of a replica without the last events of a writer that precede the changes and are on no object of the application.
+     * No client can bring such events back after a restore, so changes that waited for them would wait forever.
+     */
+    private static VersionVector neededOf(Replica replica, VersionVector from) {
+        VersionVector version = replica.version();
+        Map<ReplicaId, Long> last = new HashMap<>();
+        version.forEach(last::put);
+        last.keySet().removeIf(origin -> version.get(origin) <= from.get(origin));
+        for (ObjectEntry<?, ?, ?> entry : replica.parts().state().objects().changedSince(VersionVector.empty())) {
+            if (!ObjectNames.isInternal(entry.name())) {
+                entry.clock().vector().forEach((origin, event) -> last.merge(origin, event, Math::max));
+            }
+        }
+        return version.meet(VersionVector.copyOf(last));
     }
 
     /* If the changes cannot be separated, it is better to keep too much than to lose one. */
@@ -67,7 +92,7 @@ public record OwnChanges(
                     "{0}: the unsent changes cannot be separated from their objects, so the work that is set aside also has content of others: {1}",
                     replica.name(),
                     unreadable.getMessage());
-            return replica.deltasSince(from);
+            return replica.deltasSince(from.meet(neededOf(replica, from)));
         }
     }
 

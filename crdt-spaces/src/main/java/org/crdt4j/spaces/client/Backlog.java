@@ -55,7 +55,7 @@ final class Backlog {
         confirmed = track.cursor.signed().version().join(server);
         dropped = ReplicaHost.of(loaded.replica()).initial().withdrawnUnsent(confirmed);
         held = new ArrayList<>(track.client.setAsideStore.inSpace(track.space));
-        held.removeIf(work -> !version.covers(work.end()) || confirmed.covers(work.lastEvent()));
+        held.removeIf(work -> !work.isIn(version) || confirmed.covers(work.lastEvent()));
         held.removeAll(held.stream()
                 .filter(work -> work.isDiscarded() && isEmptied(work))
                 .toList());

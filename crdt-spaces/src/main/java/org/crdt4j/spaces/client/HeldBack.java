@@ -168,7 +168,7 @@ final class HeldBack {
     static void giveUpMissing(Backlog backlog) {
         Client client = backlog.track.client;
         for (Work work : client.setAsideStore.inSpace(backlog.track.space)) {
-            if (backlog.version.covers(work.end())
+            if (work.isIn(backlog.version)
                     || client.setAsideStore.awaitsAccess(work.space())
                     || LastStep.isRecent(work.time(), client.device)) {
                 continue;

@@ -264,7 +264,7 @@ final class SetAsideStore {
         List<Work> all = stored();
         /* The changes include what was held back. What was discarded must stay known as such if they can return. */
         inSpace(track.space, all).stream()
-                .filter(work -> version.covers(work.end()))
+                .filter(work -> work.isIn(version))
                 .filter(work -> work.isHeldBack() || reason.kind() != SyncReason.Kind.NO_ACCESS)
                 .forEach(edit::remove);
         all.stream()
@@ -274,12 +274,12 @@ final class SetAsideStore {
         if (reason.kind() == SyncReason.Kind.RESET) { // the application gives up all that the server has not taken
             all.stream()
                     .filter(work -> work.space().equals(track.space) && (work.awaitsAccess() || work.isHeldBack()))
-                    .filter(work -> !version.covers(work.end()))
+                    .filter(work -> !work.isIn(version))
                     .forEach(work -> edit.describe(work.withReason(reason)));
         }
         /* The program may have ended after work had returned to the space, and before it was discarded. The changes then include it. */
         of(track.space).stream()
-                .filter(work -> work.awaitsAccess() && version.covers(work.end()))
+                .filter(work -> work.awaitsAccess() && work.isIn(version))
                 .forEach(edit::remove);
         edit.add(
                 track.space,

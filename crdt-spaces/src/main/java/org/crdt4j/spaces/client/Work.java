@@ -118,6 +118,11 @@ record Work(
         return VersionVector.of(identity, end.get(identity));
     }
 
+    /** Whether a version has its own events. A space that was fetched again after a restore may lack some of the earlier ones. */
+    boolean isIn(VersionVector version) {
+        return version.join(base).covers(end);
+    }
+
     Work in(Place newPlace) {
         return new Work(mark, space, reason, time, generation, base, end, objects, newPlace, entries, links);
     }
