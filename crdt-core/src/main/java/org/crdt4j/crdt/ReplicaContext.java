@@ -96,6 +96,12 @@ public interface ReplicaContext extends EventSource {
     @InternalApi
     default void noteKeptBytes(long bytes) {}
 
+    /** Returns whether a time to live is known to have deleted the object at some time. Only a change may ask this, and no read. */
+    @InternalApi
+    default boolean hasExpired() {
+        return false;
+    }
+
     /** Returns whether some replica is known to forget the traces of removed data by their age. */
     @InternalApi
     default boolean hasForgotten() {

@@ -425,8 +425,16 @@ public final class Document
         return false;
     }
 
-    void markSeen(Field field) {
-        markKey(field, KeyRole.SEEN, unchanged -> {});
+    boolean isMarked(Field field) {
+        return KeyRole.isMarked(store().get(field));
+    }
+
+    boolean hasExpired() {
+        return replicaContext().hasExpired();
+    }
+
+    void mark(Field field, KeyRole role) {
+        markKey(field, role, unchanged -> {});
     }
 
     /* Returns whether this is a nested document whose addition has been removed. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.crdt.Causal;
+import org.crdt4j.map.KeyRole;
 import org.crdt4j.map.KeyStore;
 
 /** Reads and writes the record of a whole document, by the rule of {@link Remainders}. */
@@ -47,15 +48,28 @@ final class OutermostRecord {
             policy.compare(ROOT, before, after, plan.part()); // this only checks the record
             return plan.run();
         }
-        if (!root.isVacant() && (replaces || Remainders.isDeleted(root)) && isRemoved()) {
-            plan.afterRemoval(root::clear, rest -> compare(before, after, rest));
+        /* What an expiry has left is no deleted record, and the rest of it may still be written back. */
+        if (!root.isVacant() && (replaces || (Remainders.isDeleted(root) && !root.hasExpired())) && isRemoved()) {
+            Read start = startOfNewRecord(before, after);
+            plan.afterRemoval(root::clear, rest -> compare(start, after, rest));
             return plan.run();
         }
         if (before instanceof Read.Refused hidden && new NeededValues(policy).lacksProperty(hidden)) {
             new NeededValues(policy).checkReplaceable("the document", hidden, after, plan); // find has not shown it
         }
-        compare(before, after, plan);
+        boolean isNew = purpose == WritePlan.Purpose.CHANGE && root.isVacant();
+        compare(isNew ? startOfNewRecord(before, after) : before, after, plan);
         return plan.run();
+    }
+
+    /* A changed copy that brings back the registers of a deleted record brings back its counts, texts and collections too. */
+    private Read startOfNewRecord(Read copy, Object after) {
+        Read absent = policy.absent(1);
+        boolean hasMoreThanRegisters = policy.components().stream()
+                .anyMatch(each -> each.field().kind() != Kind.REGISTER
+                        && !policy.valueOf(each, absent)
+                                .is(policy.valueOf(each, copy).orNull()));
+        return hasMoreThanRegisters && rule.leftBy(List.of(), copy, after).isEmpty() ? absent : copy;
     }
 
     private void compare(Read before, Object after, WritePlan plan) {
@@ -76,11 +90,11 @@ final class OutermostRecord {
             plan.additions.ofEditedRecord(() -> rule.witnessIn(root, after));
             Optional<Field> needed = new NeededValues(policy).unchangedField(root, before, after);
             plan.afterUpdates(() -> {
-                needed.ifPresent(root::markSeen);
+                needed.ifPresent(field -> root.mark(field, KeyRole.NEEDED));
                 plan.additions
                         .witness()
                         .filter(field -> !field.equals(needed.orElse(null)))
-                        .ifPresent(root::markSeen);
+                        .ifPresent(field -> root.mark(field, KeyRole.WITNESS));
             });
         }
         if (plan.purpose == WritePlan.Purpose.REPLACEMENT && HiddenParts.mayHaveRemainders(root)) {

@@ -100,7 +100,7 @@ record Presence(Policy<?> policy) {
 
     /** Returns whether a field is empty, and is only there to tell a deletion from other writes. JSON leaves it out. */
     static boolean isOnlyWitness(Document root, Field field) {
-        return root.has(field, KeyRole.SEEN)
+        return root.isMarked(field)
                 && (field.kind() == Kind.REGISTER || !root.hasDot(field))
                 && root.field(field).orElseThrow().isVacant();
     }

@@ -44,8 +44,8 @@ record Remainders(Policy<?> policy) {
         }
         return root.keys().stream().noneMatch(root::hasDot)
                 || root.keys().stream()
-                        .anyMatch(field -> !root.hasDot(field)
-                                && (field.kind() != Kind.DOCUMENT || root.has(field, KeyRole.SEEN)));
+                        .anyMatch(field ->
+                                !root.hasDot(field) && (field.kind() != Kind.DOCUMENT || root.isMarked(field)));
     }
 
     /**

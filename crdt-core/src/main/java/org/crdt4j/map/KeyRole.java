@@ -22,8 +22,12 @@ public enum KeyRole {
     WRITTEN(1),
     /** An edit has added the field to a record that existed. */
     ADDED_LATER(2),
-    /** An edit has relied on the field without changing it. */
-    SEEN(3);
+    /** An edit has left the field unchanged, and the constructor of its record needs it. */
+    NEEDED(3),
+    /** An edit has left the field unchanged, and has added another one. */
+    WITNESS(4);
+
+    private static final List<KeyRole> BY_LENGTH = List.of(values());
 
     private final int length;
 
@@ -42,6 +46,11 @@ public enum KeyRole {
         boolean[] isFound = {false};
         key.alive().forEachDot((replica, counter) -> isFound[0] |= of(replica, counter, key.alive()) == this);
         return isFound[0];
+    }
+
+    /** Returns whether an edit of another field has marked a key. */
+    public static boolean isMarked(@Nullable KeyStore<?> key) {
+        return NEEDED.isIn(key) || WITNESS.isIn(key);
     }
 
     /** Returns a new run, and adds all numbers that it takes to a context. Two unused ones separate it from an earlier dot. */
@@ -80,6 +89,6 @@ public enum KeyRole {
         if (dots.contains(replica, first + 1)) {
             return WRITTEN;
         }
-        return run == SEEN.length ? SEEN : run == ADDED_LATER.length ? ADDED_LATER : WRITTEN;
+        return run <= BY_LENGTH.size() ? BY_LENGTH.get(run - 1) : WRITTEN;
     }
 }

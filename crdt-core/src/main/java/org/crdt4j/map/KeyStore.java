@@ -2,6 +2,7 @@
 package org.crdt4j.map;
 
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
@@ -117,6 +118,9 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
             return new KeyStore<>(
                     isChanged && at.present().alive.isEmpty() ? DotSet.of(edit.addUnnamed()) : DotSet.empty(), content);
         }
+        if (at.present().isEmpty() && KeyRole.NEEDED.isIn(this)) {
+            at.before().child.forEachDot((origin, event) -> edit.needs(new Dot(origin, event)));
+        }
         if (alive.isEmpty() && at.present().isEmpty() && edit.hasNew(child)) {
             if (edit.purpose() == Reissuing.Purpose.SET_ASIDE) {
                 return new KeyStore<>(DotSet.of(edit.addUnnamed()), content);
@@ -144,7 +148,7 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
     @InternalApi
     @Override
     public boolean hasUnnamedNeeds() {
-        return (alive.isEmpty() && !child.isEmpty()) || Reissuable.hasUnnamedNeeds(child);
+        return (alive.isEmpty() && !child.isEmpty()) || KeyRole.isMarked(this) || Reissuable.hasUnnamedNeeds(child);
     }
 
     @Override

@@ -102,6 +102,11 @@ final class UpdateContext extends RollbackActions implements ReplicaContext {
     }
 
     @Override
+    public boolean hasExpired() {
+        return root.hasExpired();
+    }
+
+    @Override
     public boolean hasForgotten() {
         return root.hasForgotten();
     }

@@ -4,10 +4,13 @@ package org.crdt4j.document;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +129,56 @@ final class DeletedRecordsTest extends TwoWriters {
         ann.update(it -> it.at("name").remove());
 
         assertFound(new Boat(null, "Vigo", null, Set.of()));
+    }
+
+    record Logbook(
+            String title,
+            Set<String> crew,
+            @MergeAs(Kind.COUNTER) int days,
+            @MergeAs(Kind.TEXT) String notes) {}
+
+    @Test
+    void changedCopyOfADeletedRecord_isStoredWithItsCountsTextsAndCollections() {
+        Logbook read = new Logbook("Gull", Set.of("Ann"), 5, "calm");
+        Logbook changed = new Logbook("Gull", Set.of("Ann"), 4, "calm sea");
+        ann.write(read);
+        ann.delete();
+
+        ann.write(read, changed);
+
+        assertAgreeOn(changed);
+    }
+
+    @Test
+    void updateBeforeAnExpiredRecordIsWrittenBack_keepsTheEditThatRescuesIt() {
+        AtomicLong time = new AtomicLong(1);
+        try (Replica one = expiring("one", time);
+                Replica other = expiring("other", time)) {
+            one.document("boat").write(CREWED);
+            one.expire();
+            one.deltasSince(other.version()).forEach(other::receive);
+            time.addAndGet(2);
+            one.expire();
+            assertFalse(one.document("boat").exists());
+            other.document("boat").write(new Boat("Gull", "Cork", null, Set.of("Ann", "Bob")));
+            other.deltasSince(one.version()).forEach(one::receive);
+
+            one.document("boat").update(Boat.class, it -> new Boat(it.name(), it.port(), "IE", it.crew()));
+            one.deltasSince(other.version()).forEach(other::receive);
+            other.expire();
+
+            assertEquals(
+                    new Boat("Gull", "Cork", "IE", Set.of("Ann", "Bob")),
+                    other.document("boat").read(Boat.class));
+        }
+    }
+
+    private static Replica expiring(String name, AtomicLong hours) {
+        return Replica.builder(name)
+                .time(() -> Instant.EPOCH.plus(Duration.ofHours(hours.get())))
+                .ticker(() -> Duration.ofHours(hours.get()).toNanos())
+                .timeToLive("boat", Duration.ofHours(1))
+                .open();
     }
 
     record Stop(int id, String port) {}

@@ -22,6 +22,7 @@ import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.MultiMap;
 import org.crdt4j.replica.expiry.Note.Kind;
 import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.ObjectContext;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.write.Updates;
@@ -32,7 +33,7 @@ final class ExpiryLog {
     /* A page is an internal multimap from the names of objects to notes, and is deleted as a whole. The name of a page with facts has the
      * time until which it was written to. The name of a page for version 0.3.0 has the time until which that version keeps it. */
 
-    private static final String PAGES = "\u0000expiries/";
+    private static final String PAGES = ObjectContext.EXPIRY_PAGES;
     private static final String RELEASED_PAGES = "\u0000expired/";
 
     private static final long LONGEST_PAGE_MILLIS = Duration.ofDays(7).toMillis();

@@ -155,7 +155,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
                 edit.keepAll();
             }
             Object content = edit.of(
-                    delta instanceof Causal<?> causal ? causal.store() : delta,
+                    delta instanceof Causal<?> causal ? storeOf(causal, lane) : delta,
                     new Versions<>(present.content(), before, later));
             D result = content instanceof DotStore store ? (D) new Causal(store, edit.context()) : (D) content;
             if (result.isBottom()
@@ -172,6 +172,12 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
                     true,
                     edit.hasLostContent(),
                     () -> present.joinDelta(whole));
+        }
+
+        private DotStore<?> storeOf(Causal<?> causal, Lane lane) {
+            return lane.purpose == Purpose.SEND
+                    ? new EditsWithoutRecord(causal, events).storeFor(present.content(), before)
+                    : causal.store();
         }
 
         private CausalContext unseen() {

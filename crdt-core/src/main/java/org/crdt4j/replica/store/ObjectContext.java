@@ -2,6 +2,7 @@
 package org.crdt4j.replica.store;
 
 import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.HybridTimestamp;
@@ -25,12 +26,16 @@ public class ObjectContext implements ReplicaContext, Tentative {
      * covers them. A replica that receives the object from there is not. So it keeps the sender's floor with the object until its own version
      * covers that floor. */
 
+    /** The prefix of the internal objects that have notes on expired objects, by the names of these. */
+    public static final String EXPIRY_PAGES = "\u0000expiries/";
+
     private final ReplicaState state;
     private final MutableCausalContext objectClock;
 
     /* null if the version covers it */
     private @Nullable VersionVector floor;
 
+    private String objectName = "";
     private boolean hasOwnTimes;
     private boolean areOwnTimesTaken;
     private boolean hasLateChange;
@@ -166,6 +171,16 @@ public class ObjectContext implements ReplicaContext, Tentative {
     @Override
     public void noteKeptBytes(long bytes) {
         state.noteKeptBytes(bytes);
+    }
+
+    @Override
+    public boolean hasExpired() {
+        return state.objects().between(EXPIRY_PAGES, EXPIRY_PAGES + Character.MAX_VALUE).stream()
+                .anyMatch(page -> page.content() instanceof DotMap<?, ?> notes && notes.containsKey(objectName));
+    }
+
+    final void belongTo(String name) {
+        objectName = name;
     }
 
     @Override

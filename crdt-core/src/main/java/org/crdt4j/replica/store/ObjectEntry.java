@@ -73,6 +73,9 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
         Copies.markAsOwned(crdt);
         this.context = context;
         this.clock = context.context();
+        if (context instanceof ObjectContext surroundings) {
+            surroundings.belongTo(name);
+        }
     }
 
     public static <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> of(

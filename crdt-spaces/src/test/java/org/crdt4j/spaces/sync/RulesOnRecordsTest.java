@@ -123,6 +123,40 @@ final class RulesOnRecordsTest {
                 office.document("roster").read(Roster.class));
     }
 
+    @Test
+    void editAfterARefusedCreation_createsTheRecord() {
+        ann.goOffline("s");
+        ann.space("s").document("draft/1").write(new Draft(true, "Roof"));
+        ann.space("s").document("draft/1").write(new Draft(true, "Wall"));
+        ann.space("s").document("draft/2").write(new Draft(true, null));
+        ann.space("s").document("draft/2").write(new Draft(true, "Door"));
+        ann.goOnline();
+
+        assertEquals(2, refusals().size());
+        for (Space space : List.of(office, ann.space("s"))) {
+            assertEquals(
+                    Optional.of(new Draft(false, "Wall")),
+                    space.document("draft/1").find(Draft.class));
+            assertEquals(
+                    Optional.of(new Draft(false, "Door")),
+                    space.document("draft/2").find(Draft.class));
+        }
+    }
+
+    @Test
+    void editThatNeedsAValueOfARefusedCreation_isSetAsideWithIt() {
+        ann.goOffline("s");
+        ann.space("s").document("roster/2").write(new Roster("Ann", false, "May", Map.of()));
+        ann.space("s").document("roster/2").write(new Roster("Ann", false, "June", Map.of()));
+        ann.goOnline();
+
+        List<SetAsideWork> work = ann.synced("s").sync().setAside();
+        assertEquals(
+                "June",
+                work.get(work.size() - 1).read().document("roster/2").toMap().get("title"));
+        assertEquals(Map.of(), office.document("roster/2").snapshot());
+    }
+
     private List<String> refusalsOfAnOfflineCreation(Fee fee) {
         ann.goOffline("s");
         ann.space("s").document("offer").write(Offer.of("Roof", fee, 0));
