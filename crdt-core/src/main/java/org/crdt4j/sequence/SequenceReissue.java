@@ -139,7 +139,18 @@ final class SequenceReissue {
             left = made.previous(left);
             right = made.next(right);
         }
-        return 0;
+        return edit.purpose() == Reissuing.Purpose.SET_ASIDE ? indexBefore(right) : 0;
+    }
+
+    /* Work may begin with elements of its earlier parts, which the user's order lacks. An insert at the start of that order follows them. */
+    private int indexBefore(@Nullable Place next) {
+        for (Place right = next; right != null && order.length() > 0; right = made.next(right)) {
+            Place shown = shown(right);
+            if (shown != null) {
+                return order.indexOf(shown);
+            }
+        }
+        return order.length();
     }
 
     /* returns where the present order shows an element of the user's order */

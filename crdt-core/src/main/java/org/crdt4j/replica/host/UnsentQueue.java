@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.host;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.queue.Entry;
+import org.crdt4j.replica.queue.JoinedWork;
 import org.crdt4j.replica.queue.QueueLog;
 import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.replica.queue.Reissuer;
@@ -138,6 +140,21 @@ public final class UnsentQueue {
                                         .issue(parts.unsent()));
             }
         }));
+    }
+
+    /** Returns whether work that a step has set aside can be {@linkplain #joined joined} with other work. */
+    public boolean canJoin(List<byte[]> work) {
+        return JoinedWork.canJoin(messages, work);
+    }
+
+    /** Returns the messages that show consecutive parts of work as one. The replica has to be empty, and is not changed. */
+    public List<byte[]> joined(List<List<byte[]>> parts) {
+        return host.atomically(() -> {
+            JoinedWork work = new JoinedWork(messages, state);
+            List<byte[]> all = new ArrayList<>();
+            parts.forEach(part -> all.addAll(work.next(part)));
+            return all;
+        });
     }
 
     private void checkIsWhole(VersionVector read, List<Message.AnyPush> unsent) {

@@ -16,6 +16,9 @@ sealed interface ObjectReplay permits StoreReplay, OperationsReplay, UnchangedRe
     /** Empties the present state, for the entries of the next piece of work that is set aside. */
     void beginPiece();
 
+    /** Records that the following edits were made on an empty object, as those of the next part of {@link JoinedWork} are. */
+    default void endPart() {}
+
     /** What one entry does to the object. */
     interface Edit {
 

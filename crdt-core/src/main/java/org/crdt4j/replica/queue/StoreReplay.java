@@ -39,7 +39,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
     private final Map<Object, Object> notes = new HashMap<>(0);
 
     /* the object with all edits as they were made, and with those that are issued so far */
-    private final ObjectEntry<T, D, C> made;
+    private ObjectEntry<T, D, C> made;
     private ObjectEntry<T, D, C> present;
 
     /* Until an edit is left out, the two are equal, and no edit has to change. */
@@ -100,6 +100,12 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
     @Override
     public void beginPiece() {
         present = empty.get();
+    }
+
+    @Override
+    public void endPart() {
+        made = empty.get();
+        edits.clear();
     }
 
     private final class StoreEdit implements Edit {

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.platform.Logger.Level;
@@ -39,13 +40,26 @@ final class Observed<T> {
         }
     }
 
+    /** Calls the listeners of the whole value again, because something has changed that the value only counts. Any thread may call it. */
+    void repeat() {
+        for (Listener<?> listener : listeners) {
+            if (listener.isOfWhole) {
+                listener.isDue.set(true);
+                listener.callSoon.run();
+            }
+        }
+    }
+
     Subscription listen(Consumer<? super T> consumer) {
-        return listen(Function.identity(), consumer);
+        return add(new Listener<T>(Function.identity(), consumer, true));
     }
 
     /** Calls a listener whenever a part of the value has changed. */
     <P> Subscription listen(Function<T, P> part, Consumer<? super P> consumer) {
-        Listener<P> listener = new Listener<>(part, Objects.requireNonNull(consumer, "listener"));
+        return add(new Listener<P>(part, consumer, false));
+    }
+
+    private Subscription add(Listener<?> listener) {
         listeners.add(listener);
         listener.callSoon.run();
         return () -> listeners.remove(listener);
@@ -54,19 +68,22 @@ final class Observed<T> {
     private final class Listener<P> {
 
         final Runnable callSoon = SerialQueue.on(callbacks).coalescing(this::call);
+        final AtomicBoolean isDue = new AtomicBoolean();
+        final boolean isOfWhole;
         private final Function<T, P> part;
         private final Consumer<? super P> consumer;
         private @Nullable P last;
 
-        Listener(Function<T, P> part, Consumer<? super P> consumer) {
+        Listener(Function<T, P> part, Consumer<? super P> consumer, boolean isOfWhole) {
             this.part = part;
-            this.consumer = consumer;
+            this.consumer = Objects.requireNonNull(consumer, "listener");
+            this.isOfWhole = isOfWhole;
         }
 
         private void call() {
             P latest = part.apply(value);
             try {
-                if (listeners.contains(this) && !latest.equals(last)) {
+                if (listeners.contains(this) && (isDue.getAndSet(false) || !latest.equals(last))) {
                     last = latest;
                     ApplicationCode.run(() -> consumer.accept(latest));
                 }

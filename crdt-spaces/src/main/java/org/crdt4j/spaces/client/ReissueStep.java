@@ -13,6 +13,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.host.OwnChanges;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.queue.Entry;
 import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.replica.queue.Reissued.Piece;
@@ -149,7 +150,10 @@ final class ReissueStep {
     private void record(Reissued<SyncReason> result, List<Work> ended, VersionVector base) {
         List<SetAsideStore.Piece> pieces = new ArrayList<>();
         for (Piece<SyncReason> piece : result.setAside()) {
-            pieces.add(SetAsideStore.Piece.aside(piece.entries(), piece.reason(), readable(piece)));
+            boolean canJoin = piece.reason().kind() == SyncReason.Kind.RULE
+                    && ReplicaHost.of(backlog.loaded.replica()).unsent().canJoin(piece.pushes());
+            pieces.add(new SetAsideStore.Piece(
+                    piece.entries(), piece.reason(), readable(piece), Work.Place.ASIDE, null, canJoin));
         }
         Moves moves = new Moves(result.moved());
         for (Reduction<SyncReason> reduction : result.reductions()) {

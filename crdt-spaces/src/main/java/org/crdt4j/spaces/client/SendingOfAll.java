@@ -78,8 +78,7 @@ final class SendingOfAll {
             SyncReport report = track.report.get();
             if (!hasSomethingToSend(track)
                     && (report.status().hasUnsent()
-                            || report.setAside()
-                                    != client.setAsideStore.of(track.space).size())) {
+                            || report.setAside() != ListedWork.count(client.setAsideStore.of(track.space)))) {
                 CompletableFuture<Void> shown = new CompletableFuture<>();
                 track.queue.post(() -> shown.complete(null), () -> shown.complete(null));
                 reports.add(shown);

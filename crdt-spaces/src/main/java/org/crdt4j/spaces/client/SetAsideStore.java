@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,16 +13,12 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
-import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.host.OwnChanges;
-import org.crdt4j.replica.host.ReplicaHost;
-import org.crdt4j.replica.host.SharedLog;
-import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.protocol.Input;
@@ -90,8 +85,9 @@ final class SetAsideStore {
 
     /** Synchronises the spaces whose work awaits access, and reports the number of all pieces. */
     void announce() {
-        client.overview.setAside(
-                bySpace.keySet().stream().mapToInt(space -> of(space).size()).sum());
+        client.overview.setAside(bySpace.keySet().stream()
+                .mapToInt(space -> ListedWork.count(of(space)))
+                .sum());
         for (String space : bySpace.keySet()) {
             if (awaitsAccess(space)) {
                 client.use(space);
@@ -173,10 +169,7 @@ final class SetAsideStore {
     /** Returns all work that the store has now, oldest first. */
     List<SetAsideWork> list() {
         Store unused = client.spaces.store(); // throws once the spaces are closed
-        return stored().stream()
-                .filter(Work::isListed)
-                .<SetAsideWork>map(work -> new Entry(this, work))
-                .toList();
+        return ListedWork.of(client, stored().stream().filter(Work::isListed).toList());
     }
 
     /** Stores changes of a space that the server does not have. A repeated call with the same key replaces the work. */
@@ -186,13 +179,23 @@ final class SetAsideStore {
         write(edit);
     }
 
-    /** Work that is to be stored, with the events that it had in the queue. */
+    /** Work that is to be stored, with the events that it had in the queue, and whether it can be a part of a longer {@link ListedWork}. */
     record Piece(
             CausalContext entries,
             SyncReason reason,
             OwnChanges changes,
             Work.Place place,
-            Work.@Nullable Links links) {
+            Work.@Nullable Links links,
+            boolean canJoin) {
+
+        Piece(
+                CausalContext entries,
+                SyncReason reason,
+                OwnChanges changes,
+                Work.Place place,
+                Work.@Nullable Links links) {
+            this(entries, reason, changes, place, links, false);
+        }
 
         static Piece aside(CausalContext entries, SyncReason reason, OwnChanges changes) {
             return new Piece(entries, reason, changes, Work.Place.ASIDE, null);
@@ -234,6 +237,10 @@ final class SetAsideStore {
         if (isWritten) {
             track.knownStep = track.knownStep == step.number() - 1 ? step.number() : track.knownStep;
             show(edit);
+            if (edit.written.stream().anyMatch(Work::continuesSeries)) { // the number of pieces does not show that
+                track.report.repeat();
+                client.overview.report.repeat();
+            }
         }
         return isWritten;
     }
@@ -315,14 +322,21 @@ final class SetAsideStore {
         private final Map<String, String> marksById = new HashMap<>();
         private long lastNumber;
 
-        private String markOf(String id) {
+        private String markOf(String id, LongFunction<String> byNumber) {
             if (marksById.isEmpty()) {
                 bySpace.values().stream().flatMap(List::stream).forEach(work -> {
                     marksById.put(work.id(), work.mark());
                     lastNumber = Math.max(lastNumber, work.number());
                 });
             }
-            return marksById.computeIfAbsent(id, any -> Work.markOf(++lastNumber, id));
+            return marksById.computeIfAbsent(id, any -> byNumber.apply(++lastNumber));
+        }
+
+        /* The pieces of one step have different reasons, so only the first one can continue earlier work. */
+        private long seriesOf(String space, int generation, SyncReason reason, long number) {
+            return written.stream().anyMatch(work -> work.place() == Work.Place.ASIDE)
+                    ? number
+                    : ListedWork.seriesAfter(of(space), generation, reason).orElse(number);
         }
 
         private void add(String space, String key, int generation, Piece piece) {
@@ -330,8 +344,13 @@ final class SetAsideStore {
             if (changes.objects().isEmpty()) {
                 return;
             }
-            String mark = markOf(UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8))
-                    .toString());
+            String id = UUID.nameUUIDFromBytes((key + " " + space).getBytes(StandardCharsets.UTF_8))
+                    .toString();
+            String mark = markOf(
+                    id,
+                    number -> piece.canJoin
+                            ? Work.markOf(number, id, seriesOf(space, generation, piece.reason, number))
+                            : Work.markOf(number, id));
             describe(new Work(
                     mark,
                     space,
@@ -402,18 +421,21 @@ final class SetAsideStore {
     }
 
     /* Only the server can tell whether it has taken an attempt, so work that is held back leaves its space with the next upload. */
-    private void discardForApplication(String space, String mark) {
+    void discardForApplication(String space, Set<String> marks) {
         load();
+        List<Work> gone = new ArrayList<>();
         for (Work work : of(space)) {
-            if (work.mark().equals(mark) && work.isHeldBack()) {
+            if (marks.contains(work.mark()) && work.isHeldBack()) {
                 describe(work.in(Work.Place.DISCARDED));
                 client.edited(work.space());
-            } else if (work.mark().equals(mark)) {
-                discard(withHidden(space).stream()
-                        .filter(each -> each.equals(work) || (each.isOriginal() && work.awaitsAccess()))
-                        .toList());
+            } else if (marks.contains(work.mark())) {
+                gone.add(work);
             }
         }
+        if (gone.stream().anyMatch(Work::awaitsAccess)) {
+            withHidden(space).stream().filter(Work::isOriginal).forEach(gone::add);
+        }
+        discard(gone);
     }
 
     /** Keeps work with a reason for which it is never sent. */
@@ -462,72 +484,14 @@ final class SetAsideStore {
         return returned;
     }
 
-    private ReplicaObjects read(Work work) {
-        Store unused = client.spaces.store(); // throws once the spaces are closed
-        byte[] changes = changesOf(work);
-        byte[] surroundings = client.spaces.deviceStore().mark(Secrets.SPACE, SURROUNDINGS + work.mark());
-        byte[] description = client.spaces.deviceStore().mark(Secrets.SPACE, work.mark());
-        if (changes == null
-                || surroundings == null
-                || description == null
-                || Work.of(new Store.Mark(Secrets.SPACE, work.mark(), description))
-                        .isDiscarded()) {
-            throw new IllegalStateException(
-                    "this work of space '" + work.space()
-                            + "' is no longer set aside: it was discarded, has returned to its space, or has become a part of newer work");
-        }
-        Replica copy = client.spaces.settings().replica(work.space()).open();
-        SharedLog log = ReplicaHost.of(copy).log();
-        log.skipTo(work.base());
-        for (byte[] message : OwnChanges.readable(copy, Entries.unpack(changes), Entries.unpack(surroundings))) {
-            String problem = Replay.apply(log::importOne, message);
-            if (problem != null) {
-                Client.LOGGER.log(
-                        Level.WARNING, "work of space ''{0}'' cannot be read whole: {1}", work.space(), problem);
-            }
-        }
-        return copy;
-    }
-
-    private record Entry(SetAsideStore setAsideStore, Work work) implements SetAsideWork {
-
-        @Override
-        public String space() {
-            return work.space();
-        }
-
-        @Override
-        public SyncReason reason() {
-            return work.reason();
-        }
-
-        @Override
-        public Instant time() {
-            return work.time();
-        }
-
-        @Override
-        public Set<String> objects() {
-            return Collections.unmodifiableSet(work.objects());
-        }
-
-        @Override
-        public ReplicaObjects read() {
-            return setAsideStore.read(work);
-        }
-
-        @Override
-        public void discard() {
-            setAsideStore.client.call(work.space(), "discard", () -> {
-                setAsideStore.discardForApplication(work.space(), work.mark());
-                return true;
-            });
-        }
-
-        @Override
-        public String toString() {
-            return "changes of " + objects() + " in space '" + space() + "', set aside at " + time() + ": "
-                    + reason().message();
-        }
+    /** Returns what is needed beside the changes of some work to read them; null if the application can no longer read that work. */
+    byte @Nullable [] surroundingsOf(Work work) {
+        Store store = client.spaces.deviceStore();
+        byte[] description = store.mark(Secrets.SPACE, work.mark());
+        return description == null
+                        || Work.of(new Store.Mark(Secrets.SPACE, work.mark(), description))
+                                .isDiscarded()
+                ? null
+                : store.mark(Secrets.SPACE, SURROUNDINGS + work.mark());
     }
 }

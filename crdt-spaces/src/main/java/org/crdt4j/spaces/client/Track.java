@@ -127,7 +127,8 @@ final class Track {
         List<Work> setAside = client.setAsideStore.of(space);
         boolean isUnsent = setAside.stream().anyMatch(work -> work.awaitsAccess() || work.isHeldBack());
         State state = offline != null ? State.OFFLINE : isUnsent ? State.SENDING : State.RECEIVING;
-        report = new Observed<>(report(state, isUnsent, 0, 0, offline, false, setAside.size()), client.callbacks);
+        report = new Observed<>(
+                report(state, isUnsent, 0, 0, offline, false, ListedWork.count(setAside)), client.callbacks);
         client.overview.update(space, report.get());
     }
 
@@ -228,7 +229,7 @@ final class Track {
                 state = isUnsent ? State.SENDING : isReceiving ? State.RECEIVING : State.STORED;
                 reason = null;
             }
-            set(report(state, isUnsent, doneBytes(), totalBytes(), reason, hasSynced, setAside.size()));
+            set(report(state, isUnsent, doneBytes(), totalBytes(), reason, hasSynced, ListedWork.count(setAside)));
         } finally {
             statusLock.unlock();
         }

@@ -75,6 +75,22 @@ record Work(
         return Secrets.SET_ASIDE + id + NUMBER + number;
     }
 
+    /** Like the other form, for a part of a {@linkplain #series series}. */
+    static String markOf(long number, String id, long series) {
+        return Secrets.SET_ASIDE + id + NUMBER + series + NUMBER + number;
+    }
+
+    /** Returns the number of the first part of its {@link ListedWork}, or 0 if it cannot be joined with other work. */
+    long series() {
+        int start = mark.indexOf(NUMBER);
+        int end = mark.lastIndexOf(NUMBER);
+        return start == end ? 0 : Long.parseLong(mark.substring(start + 1, end));
+    }
+
+    boolean continuesSeries() {
+        return series() > 0 && series() != number();
+    }
+
     /** Returns what identifies it apart from its number. */
     String id() {
         int end = mark.indexOf(NUMBER);
@@ -83,7 +99,7 @@ record Work(
 
     /** Returns its place among the pieces of the device, or 0 if it has none. Times cannot tell that, since they repeat and may go back. */
     long number() {
-        int start = mark.indexOf(NUMBER);
+        int start = mark.lastIndexOf(NUMBER);
         return start < 0 ? 0 : Long.parseLong(mark.substring(start + 1));
     }
 

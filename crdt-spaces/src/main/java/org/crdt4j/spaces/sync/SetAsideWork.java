@@ -15,7 +15,10 @@ import org.crdt4j.replica.ReplicaObjects;
  * stays in its space and is sent as soon as the server takes it. Other work is never sent; read it, and repeat the changes that the user still
  * wants. Applications do not implement this interface. Thread-safe.
  *
- * <p>Consecutive changes that a rule refuses in one upload with one message are one piece of work.
+ * <p>Consecutive changes of a space that a rule refuses with one message are one piece of work. It shows the last value that was written to each
+ * place, and the text of later uploads after that of earlier ones. An instance reads and discards only the changes that its piece had when it
+ * was listed. The refused changes of an upload are a piece of their own if they include an operation-based object, a Yjs document or a type of
+ * the application.
  *
  * <p>Revoked work is not sent if the space was deleted in the meantime, or if it has initial content for an object that has since got other
  * initial content. If it builds on changes that a restored database lacks, its space is {@code REFUSED} until another client brings those
@@ -54,7 +57,7 @@ public interface SetAsideWork {
     /** {@return why the changes were set aside} */
     SyncReason reason();
 
-    /** {@return when they were set aside} */
+    /** {@return when the last of them were set aside} */
     Instant time();
 
     /** {@return the sorted names of the objects that were changed} This includes objects from which the user has only removed something. */

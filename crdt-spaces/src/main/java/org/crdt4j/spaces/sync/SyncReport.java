@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param reason why the state is {@code OFFLINE}, {@code REFUSED} or {@code DENIED}; otherwise empty
  * @param hasSynced whether the device has ever received the content of the server. Until then, a space that looks empty is only unknown. It
  *     stays true after a restart, and becomes false when the space leaves the device
- * @param setAside the number of pieces of {@linkplain SetAsideWork work that was set aside}
+ * @param setAside the number of pieces of {@linkplain SetAsideWork work that was set aside}. Listeners also get a report when a piece grows
  */
 public record SyncReport(SyncStatus status, Optional<SyncReason> reason, boolean hasSynced, int setAside) {
 

@@ -402,9 +402,10 @@ final class ProtectedItemsTest {
         order.update(it -> it.at("title").assign("gutter"));
         order.update(it -> it.at("lines").remove());
         assertEquals(1, bob.synced("s").sync().setAside().size());
+        bob.space("s").sync().setAside().forEach(SetAsideWork::discard);
         order.update(it -> it.at("lines", "a", "@id").assignMultiValue("id"));
 
-        assertEquals(2, bob.synced("s").sync().setAside().size());
+        assertEquals(1, bob.synced("s").sync().setAside().size());
         assertEquals("gutter", order().title());
         assertEquals(List.of(new Line("a", 1, 100)), order().lines());
 
