@@ -247,6 +247,14 @@ public final class InitialContent {
         return late;
     }
 
+    /** Returns whether some initial content is merged with the other content of its object, and so never comes {@linkplain #tooLate too late}. */
+    public boolean mergesWithOthers(Event content) {
+        return host.atomically(() -> {
+            ObjectEntry<?, ?, ?> entry = find(decode(content.message()).row());
+            return entry != null && entry.operations().isEmpty() && !(entry.type() instanceof CausalType<?, ?, ?>);
+        });
+    }
+
     /** Returns the event that removes some initial content again. It is the same at every replica. */
     public byte[] withdrawalOf(byte[] message) {
         Message.Push content = decode(message);

@@ -33,14 +33,22 @@ final class OwnDefaults {
 
     /**
      * Whether work that was set aside would give an object of a space a second initial content. An unsent note that the device has skipped the
-     * object is no such content.
+     * object is no such content, and neither is content that is merged with that of the server in any case.
      */
     static boolean hasRival(LoadedSpace loaded, VersionVector confirmed, List<byte[]> work) {
         VersionVector present = loaded.replica().version();
-        Set<Long> initialised = new HashSet<>(InitialContent.objectsOf(confirmed));
+        Set<Long> atServer = InitialContent.objectsOf(confirmed);
+        Set<Long> initialised = new HashSet<>(atServer);
         present.origins().stream()
                 .filter(InitialContent::isContent)
                 .forEach(origin -> initialised.add(InitialContent.objectOf(origin)));
+        InitialContent initial = ReplicaHost.of(loaded.replica()).initial();
+        for (InitialContent.Event content : initial.contentInWork(work)) {
+            long object = InitialContent.objectOf(content.identity());
+            if (atServer.contains(object) && initial.mergesWithOthers(content)) {
+                initialised.remove(object);
+            }
+        }
         List<byte[]> plain = work.stream()
                 .filter(message -> message[0] == Codec.FORMAT_VERSION)
                 .toList();

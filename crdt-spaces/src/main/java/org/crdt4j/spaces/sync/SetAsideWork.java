@@ -20,7 +20,7 @@ import org.crdt4j.replica.ReplicaObjects;
  * was listed. The refused changes of an upload are a piece of their own if they include an operation-based object, a Yjs document or a type of
  * the application.
  *
- * <p>Revoked work is not sent if the space was deleted in the meantime, or if it has initial content for an object that has since got other
+ * <p>Revoked work is not sent if the space was deleted in the meantime, or if it has initial content for an object that cannot merge it and has since got other
  * initial content. If it builds on changes that a restored database lacks, its space is {@code REFUSED} until another client brings those
  * changes back or the work is discarded.
  *

@@ -20,7 +20,7 @@ import org.crdt4j.spaces.store.MemoryStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A refusal fails only the futures of the changes that it concerns, whatever happens at the same time. */
+/** A refusal affects only the changes that it concerns, whatever happens at the same time. */
 final class RefusalRacesTest {
 
     private final Devices devices = new Devices();
@@ -111,6 +111,24 @@ final class RefusalRacesTest {
         cause.run();
         done(asked);
         return answered;
+    }
+
+    @Test
+    void revokedWorkReturnsWithDefaultsThatMergeWithThoseOfTheServer() {
+        done(add("tape"));
+        ann.goOffline("s");
+        space.initialize(tx -> tx.twoPhaseSet("rooms").add("hall"));
+        stored(space, () -> space.set("tools").add("saw"));
+        stored(office, () -> office.initialize(tx -> tx.twoPhaseSet("rooms").add("attic")));
+        devices.access.put("ann s", Access.NONE);
+        ann.goOnline();
+        ann.await("s", SyncStatus.State.DENIED);
+        devices.access.clear();
+        ann.synced("s");
+
+        assertEquals(List.of(), ann.synced("s").sync().setAside());
+        assertEquals(Set.of("tape", "saw"), office.set("tools").snapshot());
+        assertEquals(Set.of("hall", "attic"), office.twoPhaseSet("rooms").snapshot());
     }
 
     @Test
