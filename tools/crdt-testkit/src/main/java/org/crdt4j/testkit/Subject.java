@@ -136,9 +136,10 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     String adviceOnCarrying() {
         return carried != null
                 ? ""
-                : "\n  If a delta also contains earlier operations, as the running total of a counter does,"
+                : "\n  Check your join and your expected value first."
+                        + " If a delta also contains earlier operations, as the running total of a counter does,"
                         + " declare that with Subject.carrying((event, earlier) -> event.origin().equals(earlier.origin()))."
-                        + " If increments and decrements have separate totals, compare their signs too.";
+                        + " If increments and decrements have separate totals, also require that both count in one direction.";
     }
 
     /**
