@@ -24,6 +24,8 @@ public final class HeldLease {
     private final Map<String, Store.Head> written = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Duration duration;
+    private final long holderNumber = ThreadLocalRandom.current().nextLong();
+    private volatile boolean isAnnounced;
     private volatile boolean isOver;
     private volatile boolean wasNeverShared;
     private volatile boolean mayHaveLostCommits;
@@ -46,6 +48,22 @@ public final class HeldLease {
         this.duration = duration;
         renewed = Moment.now();
         lease = store.lease(duration);
+        try {
+            Holder.removePredecessor(store, lease);
+        } catch (RuntimeException failure) {
+            Leases.release(lease);
+            throw failure;
+        }
+    }
+
+    /** Returns the name by which other processes can ask whether this lease can still commit. The first call stores it. */
+    public Holder announce(Store store) {
+        Holder holder = new Holder(lease.identity(), holderNumber);
+        if (!isAnnounced) {
+            holder.announce(store, lease);
+            isAnnounced = true;
+        }
+        return holder;
     }
 
     /**

@@ -162,8 +162,7 @@ final class Exchange {
             if (uploads) {
                 InitialUploads initial = new InitialUploads(
                         hub, watch, loaded, sync.has().entries().keySet());
-                accept(loaded, sync.upload(), signed.version(), initial);
-                stored = initial.confirmation();
+                stored = store(loaded, sync.upload(), signed.version(), initial);
             } else if (verdict == Frame.Verdict.READ_ONLY) {
                 noteChangesOfReader(claimed, loaded.replica().version());
             }
@@ -206,7 +205,24 @@ final class Exchange {
         }
     }
 
-    private void accept(LoadedSpace loaded, byte[] bytes, VersionVector vouched, InitialUploads initial) {
+    /* The answer waits for the deletion of the mark, so that the next upload of the device does not find it. */
+    private CompletableFuture<Void> store(LoadedSpace loaded, byte[] bytes, VersionVector vouched, InitialUploads initial) {
+        if (session.user().rule() == null) {
+            accept(loaded, bytes, vouched, initial, null);
+            return initial.confirmation();
+        }
+        UploadFences.Pending pending = hub.fences.pending(watch, loaded);
+        CompletableFuture<Void> stored;
+        try {
+            accept(loaded, bytes, vouched, initial, pending);
+        } finally {
+            stored = initial.confirmation()
+                    .whenCompleteAsync((done, failure) -> pending.delete(), hub.spaces.threads().connections);
+        }
+        return stored;
+    }
+
+    private void accept(LoadedSpace loaded, byte[] bytes, VersionVector vouched, InitialUploads initial, UploadFences.@Nullable Pending pending) {
         VersionVector version = loaded.replica().version();
         if (!version.covers(Objects.requireNonNull(watch.reported))) {
             afterUpload = null; // the store has lost what the upload builds on
@@ -225,13 +241,13 @@ final class Exchange {
             checkRoom(loaded, upload, bytes.length);
             Function<Upload, Verdict> rule = session.user().rule();
             Consumer<Predicate<CheckedUpload>> claim = isAllowedAlone -> initial.claim(upload, isAllowedAlone);
-            if (rule == null) {
+            if (rule == null || pending == null) {
                 claim.accept(part -> true);
                 loaded.accept(session.user().name(), upload);
             } else if (!isAccepted(
                     version,
                     new RuleCheck(hub, watch, rule, loaded, isAsMade, linked)
-                            .accept(upload, broughtBack(vouched, reach), claim))) {
+                            .accept(upload, broughtBack(vouched, reach), pending, claim))) {
                 return;
             }
             afterUpload = loaded.replica().version();

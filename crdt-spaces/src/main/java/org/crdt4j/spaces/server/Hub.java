@@ -51,7 +51,7 @@ public final class Hub implements SocketEndpoint {
     final EndpointSettings rules;
     final VersionSigner signer;
     final Rooms rooms = new Rooms(this);
-    final UploadFences fences = new UploadFences(this);
+    final UploadFences fences;
     final Refusals refusals = new Refusals(this::now);
 
     final DownloadQueue mediumDownloads;
@@ -87,6 +87,7 @@ public final class Hub implements SocketEndpoint {
         mediumDownloads = new DownloadQueue(budget.mediumDownloads(ofAConnection), ofAConnection);
         waitingRequests = spaces.settings().budget().newUploads();
         largeDownloads = new DownloadQueue(budget.largeDownloads(ofAConnection), ofAConnection);
+        fences = new UploadFences(this, spaces.threads().connections);
         signer = new VersionSigner(spaces.store());
         pollSoon = SerialQueue.on(spaces.threads().connections).coalescing(this::poll);
         news = spaces.store().listen(new News());
@@ -141,6 +142,7 @@ public final class Hub implements SocketEndpoint {
         long now = ticks.incrementAndGet();
         sessions.forEach(session -> session.tick(now));
         rooms.tick(now);
+        fences.tick(now);
         if (now >= pollAt && !watchers.isEmpty()) {
             pollSoon.run();
         }

@@ -68,12 +68,13 @@ final class RuleCheck {
      * Applies an upload completely or not at all.
      *
      * @param confirmed events that a server has stored before and has lost; the rule is not asked about them again
+     * @param pending is written before the upload is applied; the caller has to delete it
      * @param whenAccepted runs under no lock, before an accepted upload is applied. It can ask whether the rule accepts a part alone
      * @return what the rule has refused; empty if the upload was applied
      * @throws Exchange.Decline if the rule has failed
      */
     List<Frame.RefusedEvents> accept(
-            CheckedUpload upload, VersionVector confirmed, Consumer<Predicate<CheckedUpload>> whenAccepted) {
+            CheckedUpload upload, VersionVector confirmed, UploadFences.Pending pending, Consumer<Predicate<CheckedUpload>> whenAccepted) {
         UploadReview previous = null;
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long uploadsBefore = loaded.checkedUploads.get();
@@ -88,11 +89,12 @@ final class RuleCheck {
                         || part.review(confirmed, sender.reissues())
                                 .ask(this::ask)
                                 .isEmpty());
-                if (hub.fences.pass(watch, () -> review.apply(this::store, standsAnyway))) {
+                pending.write();
+ if (review.apply(this::store, standsAnyway)) {
                     return List.of();
                 }
             } else if (review.isCurrent() || standsAnyway.getAsBoolean()) {
-                hub.fences.raise(watch, loaded.generation().number());
+                hub.fences.raise(watch, pending);
                 return refused.entrySet().stream()
                         .map(each -> new Frame.RefusedEvents(each.getKey(), each.getValue()))
                         .toList();
@@ -103,7 +105,6 @@ final class RuleCheck {
     }
 
     private void store(CheckedUpload accepted) {
-        hub.fences.check(watch);
         loaded.checkedUploads.incrementAndGet();
         loaded.accept(watch.session.user().name(), accepted);
     }

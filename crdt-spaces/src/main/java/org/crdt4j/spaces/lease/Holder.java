@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.lease;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.crdt4j.platform.Hex;
+import org.crdt4j.spaces.store.FencedException;
+import org.crdt4j.spaces.store.Store;
+
+/**
+ * Names one lease, so that another process can find out whether that lease can still commit.
+ *
+ * <p>A store tells only whether an identity is leased, and not whether it has passed to another process. So a holder stores its name in a
+ * mark of the identity, and the next holder empties that mark. A successor of release 0.5.0 or older does not, and counts as the same holder.
+ *
+ * @param number random, and different for each lease of the identity
+ */
+public record Holder(long identity, long number) {
+
+    private static final String OWN_SPACE = "$crdt4j";
+
+    /** Reads the result of {@link #toBytes}. */
+    public static Holder of(byte[] bytes) {
+        ByteBuffer numbers = ByteBuffer.wrap(bytes);
+        return new Holder(numbers.getLong(), numbers.getLong());
+    }
+
+    public byte[] toBytes() {
+        return ByteBuffer.allocate(2 * Long.BYTES).putLong(identity).putLong(number).array();
+    }
+
+    private static String markOf(long identity) {
+        return "holder/" + Hex.of(identity);
+    }
+
+    /** Stores this name as that of a lease. */
+    void announce(Store store, Store.Lease lease) {
+        write(store, lease, toBytes());
+    }
+
+    /** Removes the name that an earlier holder of the identity has stored, if there is one. */
+    static void removePredecessor(Store store, Store.Lease lease) {
+        byte[] name = store.mark(OWN_SPACE, markOf(lease.identity()));
+        if (name != null && name.length > 0) {
+            write(store, lease, new byte[0]);
+        }
+    }
+
+    /* The write goes through the lease, so a former holder cannot overwrite the name of the present one. */
+    private static void write(Store store, Store.Lease lease, byte[] name) {
+        int generation = store.heads(List.of(OWN_SPACE)).getOrDefault(OWN_SPACE, Store.Head.NONE).generation();
+        try {
+            lease.append(List.of(
+                    new Store.Append(OWN_SPACE, generation, List.of(), Map.of(markOf(lease.identity()), name))));
+        } catch (FencedException ended) {
+            // Such a lease commits nothing, so it needs no name. The next commit of the writer fails too, and replaces it.
+        }
+    }
+
+    /** Ends the lease if it has expired, as a starting process would, and returns whether it can commit nothing more. */
+    public boolean endIfExpired(Store store, Duration leaseDuration) {
+        if (!Arrays.equals(store.mark(OWN_SPACE, markOf(identity)), toBytes())) {
+            return true;
+        }
+        Optional<Store.Lease> taken = store.lease(identity, leaseDuration);
+        taken.ifPresent(Leases::release);
+        return taken.isPresent() || !store.identities().contains(identity); // a restore empties the pool
+    }
+}
