@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.upload;
 
+import org.crdt4j.sequence.Item;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotStore;
@@ -32,6 +33,24 @@ final class LosingWrites {
             if (!dots.covers(writes.dot(LastWriterWins.newest(writes)))
                     && isChosenByUser(writes.keepingDots(dots::covers))) {
                 rivals.addAll(CausalContext.of(writes).minus(dots));
+            }
+        } else if (joined instanceof DotFun<?> all && all.size() > 1 && all.value(0) instanceof Item) {
+            collectInItem(CausalContext.of(own), (DotFun<Item<?>>) all, rivals);
+        }
+    }
+
+    /* Each write of an item has a value and a position, so a move repeats a value that its user has not chosen. A write is known to be no
+     * move if a concurrent write has the same position. */
+    private static void collectInItem(CausalContext own, DotFun<Item<?>> writes, MutableCausalContext rivals) {
+        for (Item<?> written : writes.keepingDots(own::covers).values()) {
+            for (int index = 0; index < writes.size(); index++) {
+                Item<?> other = writes.value(index);
+                if (!own.covers(writes.dot(index))
+                        && written.value().time().millis() > 0
+                        && other.value().time().compareTo(written.value().time()) >= 0
+                        && other.place().equals(written.place())) {
+                    rivals.add(writes.dot(index).replica(), writes.dot(index).counter());
+                }
             }
         }
     }

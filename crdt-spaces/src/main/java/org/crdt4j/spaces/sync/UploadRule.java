@@ -20,7 +20,7 @@ import java.util.List;
  * a Yjs document in {@code before()} copies that object.
  *
  * <p>If an assignment of the user loses to a newer one, the rule is asked once more, with the user's value in {@code after()}. That is not done
- * for defaults, for items of a movable list, and for operation-based objects.
+ * for defaults, for an item of a movable list that one of the two writers has also moved, and for operation-based objects.
  *
  * <p>Each server asks about the space as it has it. So changes that are valid alone can be invalid together if several servers take them at once.
  *
