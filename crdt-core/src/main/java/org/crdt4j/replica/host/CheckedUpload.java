@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.host;
 
+import org.crdt4j.causality.CausalContext;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -94,6 +95,15 @@ public final class CheckedUpload {
     /** Returns whether a {@linkplain #partOf part} of this upload is all of it. */
     public boolean hasOnly(CheckedUpload part) {
         return pushes.size() == part.pushes.size();
+    }
+
+    /**
+     * Returns whether its new pushes could be the end of a state of some version: they repeat or remove what that version has, or what the
+     * sender has written. Objects without dots are not checked.
+     */
+    public boolean staysWithin(VersionVector version, Predicate<ReplicaId> isOfSender) {
+        CausalContext events = CausalContext.of(version);
+        return pushes().stream().allMatch(push -> deltas.staysWithin(push, events, isOfSender));
     }
 
     /** Returns by how many bytes it would make the values of its objects smaller, or a negative number. Visits these objects, under the lock. */

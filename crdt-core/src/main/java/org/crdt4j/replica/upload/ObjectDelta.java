@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.upload;
 
+import java.util.function.Predicate;
 import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.CausalContext;
@@ -107,6 +108,16 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
             store = NestedStores.contentOf(field);
         }
         return store instanceof DotMap<?, ?> fields && !fields.isPartial();
+    }
+
+    /**
+     * Whether this has no values but those of some events, and removes nothing but these events and those of its sender. That is assumed of a
+     * type without dots, whose state does not tell which events have made it.
+     */
+    boolean staysWithin(CausalContext events, Predicate<ReplicaId> isOfSender) {
+        return !(delta instanceof Causal<?> causal)
+                || (causal.context().minus(events).origins().stream().allMatch(isOfSender)
+                        && (CausalContext.of(causal.store()).minus(events).isEmpty() || hasOnlyPlaceholders()));
     }
 
     boolean hasOnlyPlaceholders() {

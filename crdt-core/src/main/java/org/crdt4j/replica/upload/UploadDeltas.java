@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.upload;
 
+import org.crdt4j.causality.CausalContext;
+import java.util.function.Predicate;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -74,6 +76,11 @@ public final class UploadDeltas implements DeltaSource {
     /** Passes on the highest event of each origin that a decoded row removes without having it in its context. */
     void forEachRemoval(Message.Row row, DotConsumer action) {
         decoded(row).removals.forEach(action::accept);
+    }
+
+    /** Whether a decoded push has no values but those of some events, and removes nothing but these events and those of its sender. */
+    public boolean staysWithin(Message.AnyPush push, CausalContext events, Predicate<ReplicaId> isOfSender) {
+        return push.parts().stream().allMatch(part -> of(part.row()).staysWithin(events, isOfSender));
     }
 
     /** Returns the delta of a row that has been decoded. */

@@ -86,6 +86,9 @@ final class Exchange {
      */
     record Reply(Frame.State state, Changes rest, CompletableFuture<Void> stored) {}
 
+    /** The version that a client is bringing back after a restore, and the tick until which its removals may follow. */
+    record Recovery(VersionVector signed, long until) {}
+
     private final Hub hub;
     private final Watch watch;
     private final UploadTurn turn;
@@ -93,7 +96,7 @@ final class Exchange {
     private final String space;
     private final boolean bringsBackOnly;
     private final boolean isAsMade;
-    private final long bringsBackUntil;
+    private final @Nullable Recovery recovery;
     private final @Nullable List<List<String>> linked;
 
     /* for each identity of which the rule has refused a change, the first event that the server lacked */
@@ -117,8 +120,8 @@ final class Exchange {
         bringsBackOnly = session.takeBringsBack(space);
         isAsMade = session.takeAsMade(space);
         linked = session.takeLinked(space);
-        bringsBackUntil = watch.bringsBackUntil;
-        watch.bringsBackUntil = 0;
+        recovery = watch.recovery;
+        watch.recovery = null;
     }
 
     /** Checks the access of a request, in the queue of the session. It does not use the space. */
@@ -247,7 +250,7 @@ final class Exchange {
             } else if (!isAccepted(
                     version,
                     new RuleCheck(hub, watch, rule, loaded, isAsMade, linked)
-                            .accept(upload, broughtBack(vouched, reach), pending, claim))) {
+                            .accept(upload, broughtBack(upload, version, vouched, reach), pending, claim))) {
                 return;
             }
             afterUpload = loaded.replica().version();
@@ -267,16 +270,23 @@ final class Exchange {
     }
 
     /* A server has accepted the signed events before. A state has their removals under new numbers, which only the client can tell from its
-     * user's changes. Its word gives it no more than it has anyway, since no server can check the content of lost events. Another client
-     * may have brought these events since the last answer, and the removals may be in later parts. */
-    private VersionVector broughtBack(VersionVector vouched, VersionVector reach) {
-        VersionVector reported = Objects.requireNonNull(watch.reported);
-        boolean hasLostEvents = reach.origins().stream()
-                .anyMatch(origin -> reported.get(origin) < Math.min(reach.get(origin), vouched.get(origin)));
-        if (bringsBackOnly) {
-            watch.bringsBackUntil = hasLostEvents ? hub.now() + REMOVALS_TICKS : bringsBackUntil;
+     * user's changes. In an upload with lost events, its word gives it no more than it has anyway, since no server can check their content.
+     * But another client may have brought these events since the last answer, and the removals may be in later parts. Such an upload skips
+     * the rule only if it stays within what was signed. */
+    private VersionVector broughtBack(CheckedUpload upload, VersionVector version, VersionVector vouched, VersionVector reach) {
+        if (!bringsBackOnly) {
+            return vouched;
         }
-        return hub.now() < watch.bringsBackUntil ? reach : vouched;
+        VersionVector signedEvents = reach.meet(vouched);
+        Recovery present = Objects.requireNonNull(watch.reported).covers(signedEvents)
+                ? recovery
+                : new Recovery(vouched, watch.reportedAt + REMOVALS_TICKS);
+        watch.recovery = present;
+        boolean skipsRule = !version.covers(signedEvents)
+                || (present != null
+                        && hub.now() < present.until
+                        && upload.staysWithin(present.signed, origin -> session.key().owns(space, origin)));
+        return skipsRule ? reach : vouched;
     }
 
     private boolean isAccepted(VersionVector version, List<Frame.RefusedEvents> refused) {
@@ -395,6 +405,7 @@ final class Exchange {
     private void remember(SignedVersion signed, VersionVector version, Store.Head head) {
         watch.signed = signed;
         watch.reported = version;
+        watch.reportedAt = hub.now();
         watch.tag = head.tag();
         if (!version.covers(signed.version())) {
             watch.lost = new HashSet<>(watch.lost);

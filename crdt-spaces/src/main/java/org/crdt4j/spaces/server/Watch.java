@@ -50,8 +50,11 @@ final class Watch {
     /** The writers of whom the server has had more than it has now. */
     Set<ReplicaId> lost = Set.of();
 
-    /** The tick until which the next request may continue an upload of what the server has lost; 0 if the last one was no part of that. */
-    long bringsBackUntil;
+    /** The tick of the last answer. */
+    long reportedAt;
+
+    /** The upload of what the server has lost that the next request may continue; null if the last one was no part of that. */
+    Exchange.@Nullable Recovery recovery;
 
     /** The {@linkplain UploadFences fence} of the device as this connection knows it; null if there is none. */
     byte @Nullable [] fence;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
 
+import org.crdt4j.spaces.log.LogRead;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.crdt4j.faults.Processes.stored;
@@ -229,9 +230,9 @@ final class HostileClientTest {
     }
 
     @Test
-    void theRuleJudgesWhatAClientClaimsToBringBackBeforeOrLongAfterALostEvent() {
+    void aClientBringsBackOnlyRemovalsOfSignedEventsAfterALostEvent_andOnlyForTenMinutes() {
         Store backup = Devices.backup(database);
-        done(ann.space("list").sync().confirm(() -> add(ann.space("list"), "milk")));
+        done(ann.space("list").sync().confirm(() -> List.of("milk", "tea").forEach(item -> add(ann.space("list"), item))));
         Frame.State state = new Raw().logIn().ask("list", SignedVersion.NONE);
         Server restored = devices.server(
                 backup, builder -> builder, endpoint -> endpoint.rule((user, upload) -> Verdict.refuse("no")));
@@ -239,14 +240,28 @@ final class HostileClientTest {
         eve.ask("list", new SignedVersion(0, versionIn(state), state.signature()));
 
         assertEquals(Frame.Verdict.REFUSED, bringBack(eve, KEY.identity("list", 1)));
+        eve.say(new Frame.BringsBack("list"));
         assertEquals(
                 Frame.Verdict.WRITABLE,
-                bringBack(eve, versionIn(state).origins().get(0)));
-        for (int step = 1; step <= 40; step++) {
+                eve.upload("list", upload(versionIn(state).origins().get(0), "milk", "tea")).verdict());
+        done(restored.space("list").confirm(() -> add(restored.space("list"), "newer")));
+        for (int step = 1; step < 40; step++) {
             restored.tick(Duration.ofSeconds(15));
-            assertEquals(
-                    step < 40 ? Frame.Verdict.WRITABLE : Frame.Verdict.REFUSED,
-                    bringBack(eve, KEY.identity("list", step)));
+            assertEquals(Frame.Verdict.REFUSED, bringBack(eve, KEY.identity("list", 1)));
+        }
+        assertEquals(Frame.Verdict.REFUSED, bringBackRemoval(eve, backup, 2, "newer"));
+        assertEquals(Frame.Verdict.WRITABLE, bringBackRemoval(eve, backup, 3, "milk"));
+        restored.tick(Duration.ofSeconds(15));
+        assertEquals(Frame.Verdict.REFUSED, bringBackRemoval(eve, backup, 4, "tea"));
+    }
+
+    private static Frame.Verdict bringBackRemoval(Raw client, Store store, int identity, String item) {
+        try (Replica replica = writer(KEY.identity("list", identity))) {
+            new LogRead(store.read("list", 0), "list", 0).applyTo(replica);
+            VersionVector stored = replica.version();
+            replica.set("items").remove(item);
+            client.say(new Frame.BringsBack("list"));
+            return client.upload("list", ReplicaHost.of(replica).sending().upload(stored, MESSAGE_BYTES).get(0)).verdict();
         }
     }
 
