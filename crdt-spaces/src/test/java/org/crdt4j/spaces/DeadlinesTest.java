@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.crdt4j.faults.Processes.stored;
@@ -426,10 +428,16 @@ final class DeadlinesTest extends DeadlineScenarios {
     }
 
     @Test
-    void deadlinesOfRelease050_areNotFollowed_ifItsServersHadDifferentSettings() {
-        abandonCarts("customer/ann", "guest/1"); // that release gave the same marks to both
-        String turn = "expiry/123456";
+    void deadlinesOfRelease050_deleteOnlyInSpacesThatAreTakenOver() {
+        List<String> both = List.of("customer/ann", "guest/1");
+        abandonCarts(withoutDeadlines(), this::timed, both);
+        // A server of 0.5.0 gave these marks to all spaces, and a service of an older release has left no trace.
+        long stamp = UUID.nameUUIDFromBytes((TIME_TO_LIVE.toMillis() + " 4 cart").getBytes(StandardCharsets.UTF_8))
+                .getLeastSignificantBits() & 0xFF_FFFF;
+        String turn = "expiry/%06x".formatted(stamp);
+        String due = "due/%06x/%016x".formatted(stamp, 0);
         assertTrue(processes.store.mark("$crdt4j", 0, turn, null, Map.of(turn, new byte[24])));
+        both.forEach(space -> assertTrue(processes.store.mark(space, 0, due, null, Map.of(due, new byte[24]))));
 
         roundsUntilCartsExpire(processes.start(builder -> withCarts(builder).takeOverExpiry("guest/")));
 

@@ -29,6 +29,7 @@ final class StoredDeadlinesTest {
             assertEquals(2, observer.space("codes").expiringMap("codes").size());
 
             try (Spaces shop = DeadlinesProgram.shop(file, 40)
+                    .takeOverExpiry("")
                     .pollEvery(Duration.ofMillis(10))
                     .open()) {
                 Waiting.untilEqual(

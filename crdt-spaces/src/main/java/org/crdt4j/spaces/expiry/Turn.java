@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ final class Turn {
         String prefixes = takenOverPrefixes.size() + " " + String.join("\n", takenOverPrefixes);
         name = String.format(
                 Locale.ROOT,
-                DeadlineMarks.TURNS + "%06x/%s",
+                "expiry/%06x/%s",
                 stamp,
                 UUID.nameUUIDFromBytes(prefixes.getBytes(StandardCharsets.UTF_8)));
     }

@@ -98,7 +98,7 @@ public final class LoadedSpaces {
         cache = new Cache<>(
                 new Cache.Limits(settings.idle(), Integer.MAX_VALUE, budget.memory(), settings.patience()),
                 new Loader());
-        deadlines = !settings.keepsEmptyObjects() && store.keepsDeadlines() ? deadlinesOf(settings, store) : null;
+        deadlines = !settings.keepsEmptyObjects() && store.keepsDeadlines() ? deadlinesOf(settings) : null;
         writer = new Writer(settings, leases, cache, deadlines, diagnostics, this::refreshSoon);
         reader = new Reader(store, cache, writer, threads.readers, diagnostics);
         context = new LoadedSpace.Context(
@@ -114,10 +114,9 @@ public final class LoadedSpaces {
                 writer::request);
     }
 
-    private static DeadlineMarks deadlinesOf(Settings settings, Store store) {
+    private static DeadlineMarks deadlinesOf(Settings settings) {
         ReplicaBuilder replicas = settings.replica(settings.name());
         return new DeadlineMarks(
-                store,
                 HostSettings.clock(replicas),
                 HostSettings.timesToLive(replicas),
                 HostSettings.forgetAfterMillis(replicas));

@@ -31,11 +31,7 @@ public final class DeadlineMarks {
     /** A mark that is due within this time may be deleted before a commit that begins now has ended, given that clocks differ. */
     public static final long SOON_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
-    /** The beginning of the marks for the turns of visits. The stamp follows, and in release 0.5.0 nothing else. */
-    public static final String TURNS = "expiry/";
-
     private static final int VALUE_BYTES = 3 * Long.BYTES;
-    private static final String OWN_SPACE = "$crdt4j";
     private static final int PAGE = 500;
     private static final int STEPS_IN_A_TIME_TO_LIVE = 64;
     private static final long SHORTEST_STEP_MILLIS = 250;
@@ -58,11 +54,11 @@ public final class DeadlineMarks {
     private final String nameOfLastChange;
     private final long stepMillis;
 
-    /** Creates the marks for the wall clock of the replicas and their settings. It may read the store. */
-    public DeadlineMarks(Store store, Clock clock, Map<String, Duration> timesToLive, long forgetAfterMillis) {
+    /** Creates the marks for the wall clock of the replicas and their settings. */
+    public DeadlineMarks(Clock clock, Map<String, Duration> timesToLive, long forgetAfterMillis) {
         this.clock = clock;
         hasTimesToLive = !timesToLive.isEmpty();
-        stamp = stampOf(store, timesToLive, forgetAfterMillis);
+        stamp = stampOf(timesToLive, forgetAfterMillis);
         prefix = String.format(Locale.ROOT, "due/%06x/", stamp);
         nameOfLastChange = String.format(Locale.ROOT, "changed/%06x", stamp);
         long shortest = timesToLive.values().stream()
@@ -72,22 +68,12 @@ public final class DeadlineMarks {
         stepMillis = Math.max(SHORTEST_STEP_MILLIS, shortest / STEPS_IN_A_TIME_TO_LIVE);
     }
 
-    /* Release 0.5.0 has put its stamp on the spaces of other services too. So that stamp stays only if no turn shows such a service. */
-    private static int stampOf(Store store, Map<String, Duration> timesToLive, long forgetAfterMillis) {
+    /* Release 0.5.0 has put its stamp on the spaces of other services too. So settings that delete data have another stamp than they had there. */
+    private static int stampOf(Map<String, Duration> timesToLive, long forgetAfterMillis) {
         StringBuilder rules = new StringBuilder();
         new TreeMap<>(timesToLive)
                 .forEach((name, time) -> rules.append(time.toMillis() + " " + name.length() + " " + name));
-        int released = hashOf(rules.toString());
-        if (timesToLive.isEmpty() && forgetAfterMillis == 0) {
-            return released;
-        }
-        String own = TURNS + String.format(Locale.ROOT, "%06x", released);
-        List<String> turns = store.marks(OWN_SPACE, TURNS, "", PAGE).stream()
-                .map(Store.Mark::name)
-                .filter(name -> name.length() == own.length())
-                .toList();
-        boolean stays = turns.isEmpty() ? forgetAfterMillis == 0 : turns.equals(List.of(own));
-        return stays ? released : hashOf(forgetAfterMillis + ";" + rules);
+        return hashOf(timesToLive.isEmpty() && forgetAfterMillis == 0 ? "" : forgetAfterMillis + ";" + rules);
     }
 
     private static int hashOf(String settings) {
