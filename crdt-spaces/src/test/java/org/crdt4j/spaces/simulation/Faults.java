@@ -8,6 +8,8 @@ import org.crdt4j.spaces.socket.SocketSession;
 /** The faults of networks, processes and stores that all stories share. */
 final class Faults {
 
+    private static final long DEFAULT_LEASE_MILLIS = 30_000;
+
     private final World world;
 
     Faults(World world) {
@@ -73,6 +75,8 @@ final class Faults {
         world.kill(server.run);
         if (freesIdentities) {
             server.run.line.expire();
+        } else { // a run has a lease of a day, so that a slow machine does not end it
+            world.agenda.after(DEFAULT_LEASE_MILLIS, server.run.line::expire);
         }
         server.start();
     }

@@ -58,6 +58,13 @@ final class LateCommitsTest {
         assertEquals(litres, devices.server(database).space("s").counter("litres").value());
     }
 
+    private void assertRefusedForGood() {
+        assertOutcome(1, 1);
+        commit.resume();
+        Line.until(() -> !slow.process().losses().isEmpty());
+        assertOutcome(1, 1);
+    }
+
     @Test
     void theUploadIsNotRefusedWhileItCanStillBeStored() {
         ann.goOnline();
@@ -78,7 +85,7 @@ final class LateCommitsTest {
 
         ann.goOnline();
 
-        assertOutcome(1, 1);
+        assertRefusedForGood();
         assertEquals(List.of(), database.marks("s", "upload of ", "", 1));
     }
 
@@ -89,7 +96,7 @@ final class LateCommitsTest {
 
         ann.goOnline();
 
-        assertOutcome(1, 1);
+        assertRefusedForGood();
     }
 
     @Test
