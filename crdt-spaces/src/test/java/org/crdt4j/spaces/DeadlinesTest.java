@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.crdt4j.faults.Processes.stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -433,7 +433,8 @@ final class DeadlinesTest extends DeadlineScenarios {
         abandonCarts(withoutDeadlines(), this::timed, both);
         // A server of 0.5.0 gave these marks to all spaces, and a service of an older release has left no trace.
         long stamp = UUID.nameUUIDFromBytes((TIME_TO_LIVE.toMillis() + " 4 cart").getBytes(StandardCharsets.UTF_8))
-                .getLeastSignificantBits() & 0xFF_FFFF;
+                        .getLeastSignificantBits()
+                & 0xFF_FFFF;
         String turn = "expiry/%06x".formatted(stamp);
         String due = "due/%06x/%016x".formatted(stamp, 0);
         assertTrue(processes.store.mark("$crdt4j", 0, turn, null, Map.of(turn, new byte[24])));

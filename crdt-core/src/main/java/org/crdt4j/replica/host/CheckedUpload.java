@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.host;
 
-import org.crdt4j.causality.CausalContext;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;

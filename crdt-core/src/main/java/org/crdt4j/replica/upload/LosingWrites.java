@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.upload;
 
-import org.crdt4j.sequence.Item;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotStore;
@@ -9,6 +8,7 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.replica.types.NestedStores;
+import org.crdt4j.sequence.Item;
 
 /** Finds the places in which the writes of a delta have lost to newer, concurrent ones. */
 final class LosingWrites {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.upload;
 
-import java.util.function.Predicate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotMap;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.upload;
 
-import org.crdt4j.causality.CausalContext;
-import java.util.function.Predicate;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;

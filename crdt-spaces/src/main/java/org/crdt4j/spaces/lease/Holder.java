@@ -30,7 +30,10 @@ public record Holder(long identity, long number) {
     }
 
     public byte[] toBytes() {
-        return ByteBuffer.allocate(2 * Long.BYTES).putLong(identity).putLong(number).array();
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(identity)
+                .putLong(number)
+                .array();
     }
 
     private static String markOf(long identity) {
@@ -52,12 +55,15 @@ public record Holder(long identity, long number) {
 
     /* The write goes through the lease, so a former holder cannot overwrite the name of the present one. */
     private static void write(Store store, Store.Lease lease, byte[] name) {
-        int generation = store.heads(List.of(OWN_SPACE)).getOrDefault(OWN_SPACE, Store.Head.NONE).generation();
+        int generation = store.heads(List.of(OWN_SPACE))
+                .getOrDefault(OWN_SPACE, Store.Head.NONE)
+                .generation();
         try {
             lease.append(List.of(
                     new Store.Append(OWN_SPACE, generation, List.of(), Map.of(markOf(lease.identity()), name))));
         } catch (FencedException ended) {
-            // Such a lease commits nothing, so it needs no name. The next commit of the writer fails too, and replaces it.
+            // Such a lease commits nothing, so it needs no name. The next commit of the writer fails too, and replaces
+            // it.
         }
     }
 

@@ -209,7 +209,8 @@ final class Exchange {
     }
 
     /* The answer waits for the deletion of the mark, so that the next upload of the device does not find it. */
-    private CompletableFuture<Void> store(LoadedSpace loaded, byte[] bytes, VersionVector vouched, InitialUploads initial) {
+    private CompletableFuture<Void> store(
+            LoadedSpace loaded, byte[] bytes, VersionVector vouched, InitialUploads initial) {
         if (session.user().rule() == null) {
             accept(loaded, bytes, vouched, initial, null);
             return initial.confirmation();
@@ -225,7 +226,12 @@ final class Exchange {
         return stored;
     }
 
-    private void accept(LoadedSpace loaded, byte[] bytes, VersionVector vouched, InitialUploads initial, UploadFences.@Nullable Pending pending) {
+    private void accept(
+            LoadedSpace loaded,
+            byte[] bytes,
+            VersionVector vouched,
+            InitialUploads initial,
+            UploadFences.@Nullable Pending pending) {
         VersionVector version = loaded.replica().version();
         if (!version.covers(Objects.requireNonNull(watch.reported))) {
             afterUpload = null; // the store has lost what the upload builds on
@@ -273,7 +279,8 @@ final class Exchange {
      * user's changes. In an upload with lost events, its word gives it no more than it has anyway, since no server can check their content.
      * But another client may have brought these events since the last answer, and the removals may be in later parts. Such an upload skips
      * the rule only if it stays within what was signed. */
-    private VersionVector broughtBack(CheckedUpload upload, VersionVector version, VersionVector vouched, VersionVector reach) {
+    private VersionVector broughtBack(
+            CheckedUpload upload, VersionVector version, VersionVector vouched, VersionVector reach) {
         if (!bringsBackOnly) {
             return vouched;
         }
@@ -285,7 +292,8 @@ final class Exchange {
         boolean skipsRule = !version.covers(signedEvents)
                 || (present != null
                         && hub.now() < present.until
-                        && upload.staysWithin(present.signed, origin -> session.key().owns(space, origin)));
+                        && upload.staysWithin(
+                                present.signed, origin -> session.key().owns(space, origin)));
         return skipsRule ? reach : vouched;
     }
 

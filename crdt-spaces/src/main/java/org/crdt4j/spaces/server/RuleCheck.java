@@ -74,7 +74,10 @@ final class RuleCheck {
      * @throws Exchange.Decline if the rule has failed
      */
     List<Frame.RefusedEvents> accept(
-            CheckedUpload upload, VersionVector confirmed, UploadFences.Pending pending, Consumer<Predicate<CheckedUpload>> whenAccepted) {
+            CheckedUpload upload,
+            VersionVector confirmed,
+            UploadFences.Pending pending,
+            Consumer<Predicate<CheckedUpload>> whenAccepted) {
         UploadReview previous = null;
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long uploadsBefore = loaded.checkedUploads.get();
@@ -90,7 +93,7 @@ final class RuleCheck {
                                 .ask(this::ask)
                                 .isEmpty());
                 pending.write();
- if (review.apply(this::store, standsAnyway)) {
+                if (review.apply(this::store, standsAnyway)) {
                     return List.of();
                 }
             } else if (review.isCurrent() || standsAnyway.getAsBoolean()) {

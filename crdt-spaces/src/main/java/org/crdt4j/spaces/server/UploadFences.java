@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
-import java.util.concurrent.Executor;
-import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.lease.HeldLease;
-import java.util.HashMap;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Holder;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.protocol.Output;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,8 @@ final class UploadFences {
             generation = loaded.generation().number();
             fenceName = fenceOf(watch);
             fence = watch.fence;
-            name = pendingOf(watch) + Long.toHexString(ThreadLocalRandom.current().nextLong());
+            name = pendingOf(watch)
+                    + Long.toHexString(ThreadLocalRandom.current().nextLong());
             lease = loaded.lease();
         }
 
@@ -62,7 +63,9 @@ final class UploadFences {
             if (!isWritten) {
                 byte[] value = lease.announce(hub.spaces.store()).toBytes();
                 holder = value;
-                isWritten = hub.spaces.store().mark(space, generation, fenceName, fence, Collections.singletonMap(name, value));
+                isWritten = hub.spaces
+                        .store()
+                        .mark(space, generation, fenceName, fence, Collections.singletonMap(name, value));
             }
             if (!isWritten) {
                 throw outdated();
@@ -143,7 +146,7 @@ final class UploadFences {
 
     /** Gives the fence of a device a new value, and declines the request unless no other upload of that device can be stored any more. */
     void raise(Watch watch, Pending refused) {
- int generation = refused.generation;
+        int generation = refused.generation;
         byte[] next = newFence();
         if (!replace(watch.space, generation, fenceOf(watch), watch.fence, next)) {
             throw outdated();
@@ -154,9 +157,12 @@ final class UploadFences {
         do {
             page = store.marks(watch.space, pendingOf(watch), "", PAGE);
             for (Store.Mark mark : page) {
-                if (!mark.name().equals(refused.name) && !Holder.of(mark.value()).endIfExpired(store, hub.spaces.settings().lease())) {
+                if (!mark.name().equals(refused.name)
+                        && !Holder.of(mark.value())
+                                .endIfExpired(store, hub.spaces.settings().lease())) {
                     throw Exchange.Decline.later(
-                            SyncReason.Kind.SERVER_CANNOT_STORE, "a server is still storing an earlier upload of this device");
+                            SyncReason.Kind.SERVER_CANNOT_STORE,
+                            "a server is still storing an earlier upload of this device");
                 }
                 replace(watch.space, generation, mark.name(), mark.value(), null);
             }

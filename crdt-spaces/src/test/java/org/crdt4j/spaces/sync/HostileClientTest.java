@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
 
-import org.crdt4j.spaces.log.LogRead;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.crdt4j.faults.Processes.stored;
@@ -32,6 +31,7 @@ import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.DeviceKey;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
@@ -232,7 +232,9 @@ final class HostileClientTest {
     @Test
     void aClientBringsBackOnlyRemovalsOfSignedEventsAfterALostEvent_andOnlyForTenMinutes() {
         Store backup = Devices.backup(database);
-        done(ann.space("list").sync().confirm(() -> List.of("milk", "tea").forEach(item -> add(ann.space("list"), item))));
+        done(ann.space("list")
+                .sync()
+                .confirm(() -> List.of("milk", "tea").forEach(item -> add(ann.space("list"), item))));
         Frame.State state = new Raw().logIn().ask("list", SignedVersion.NONE);
         Server restored = devices.server(
                 backup, builder -> builder, endpoint -> endpoint.rule((user, upload) -> Verdict.refuse("no")));
@@ -243,7 +245,8 @@ final class HostileClientTest {
         eve.say(new Frame.BringsBack("list"));
         assertEquals(
                 Frame.Verdict.WRITABLE,
-                eve.upload("list", upload(versionIn(state).origins().get(0), "milk", "tea")).verdict());
+                eve.upload("list", upload(versionIn(state).origins().get(0), "milk", "tea"))
+                        .verdict());
         done(restored.space("list").confirm(() -> add(restored.space("list"), "newer")));
         for (int step = 1; step < 40; step++) {
             restored.tick(Duration.ofSeconds(15));
@@ -261,7 +264,13 @@ final class HostileClientTest {
             VersionVector stored = replica.version();
             replica.set("items").remove(item);
             client.say(new Frame.BringsBack("list"));
-            return client.upload("list", ReplicaHost.of(replica).sending().upload(stored, MESSAGE_BYTES).get(0)).verdict();
+            return client.upload(
+                            "list",
+                            ReplicaHost.of(replica)
+                                    .sending()
+                                    .upload(stored, MESSAGE_BYTES)
+                                    .get(0))
+                    .verdict();
         }
     }
 

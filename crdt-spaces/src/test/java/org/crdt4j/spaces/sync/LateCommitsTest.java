@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.sync;
 
-import java.util.concurrent.CompletableFuture;
-import org.crdt4j.faults.Processes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
+import org.crdt4j.faults.Processes;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +55,8 @@ final class LateCommitsTest {
         });
         assertEquals(piecesSetAside, ann.synced("s").sync().setAside().size());
         assertEquals(litres, ann.space("s").counter("litres").value());
-        assertEquals(litres, devices.server(database).space("s").counter("litres").value());
+        assertEquals(
+                litres, devices.server(database).space("s").counter("litres").value());
     }
 
     private void assertRefusedForGood() {

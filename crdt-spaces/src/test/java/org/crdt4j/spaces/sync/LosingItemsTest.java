@@ -16,13 +16,16 @@ import org.junit.jupiter.api.Test;
 /** A rule is asked about the value that a user has given to an item of a movable list, also if a newer value hides it. */
 final class LosingItemsTest {
 
-    private static final UploadRule<String> NO_DRAFTS = (user, upload) ->
-            upload.after().movableList("tasks").snapshot().contains("draft") ? Verdict.refuse("no drafts") : Verdict.accept();
+    private static final UploadRule<String> NO_DRAFTS =
+            (user, upload) -> upload.after().movableList("tasks").snapshot().contains("draft")
+                    ? Verdict.refuse("no drafts")
+                    : Verdict.accept();
 
     @Test
     void anInvalidValueIsRefused_andAMoveIsNotBlamedForTheValueThatItRepeats() {
         try (Devices devices = new Devices()) {
-            Server server = devices.server(new MemoryStore(), settings -> settings, endpoint -> endpoint.rule(NO_DRAFTS));
+            Server server =
+                    devices.server(new MemoryStore(), settings -> settings, endpoint -> endpoint.rule(NO_DRAFTS));
             Space office = server.space("s");
             Processes.stored(office, () -> List.of("a", "b", "draft").forEach(office.movableList("tasks")::add));
             Device ann = devices.device("ann", server);
@@ -41,7 +44,9 @@ final class LosingItemsTest {
 
             assertEquals(
                     List.of(List.of("draft")),
-                    ann.synced("s").sync().setAside().stream().map(work -> work.read().movableList("tasks").snapshot()).toList());
+                    ann.synced("s").sync().setAside().stream()
+                            .map(work -> work.read().movableList("tasks").snapshot())
+                            .toList());
             assertEquals(List.of("final 2", "final 0", "final 1"), tasks.snapshot());
             assertEquals(tasks.snapshot(), office.movableList("tasks").snapshot());
         }
