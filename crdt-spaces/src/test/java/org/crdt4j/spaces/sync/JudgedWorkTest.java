@@ -252,6 +252,46 @@ final class JudgedWorkTest {
     }
 
     @Test
+    void removalsOfManyTypesSkipTheRuleInTheLaterPartsOfWhatADeviceBringsBack() {
+        Processes.stored(office, () -> fill("0"));
+        Store backup = Devices.backup(database);
+        for (int tree = 0; tree < 6; tree++) { // these follow the lost events, and fill several parts
+            office.operations("a tree " + tree, MovableTree.<String, String>type())
+                    .update(it -> it.addTop("top", "x".repeat(25_000)));
+        }
+        fill("1");
+        for (String name : List.of("0", "1")) {
+            office.text("text" + name).delete(1, 2);
+            office.richText("rich" + name).delete(1, 2);
+            office.counter("count" + name).reset();
+            office.movableList("list" + name).remove(0);
+            office.map("map" + name).remove("key");
+            office.document("document" + name).delete();
+        }
+        Device ann = offlineDevice();
+        Server restored = devices.server(
+                backup,
+                settings -> settings,
+                endpoint -> endpoint.maxMessageBytes(64 << 10).rule((user, upload) -> refuseIf(true)));
+        ann.cable().leadTo(restored.endpoint());
+
+        assertEquals(List.of(), workAfterSync(ann));
+        List<String> objects = office.names("", "", 99);
+        assertEquals(objects, restored.space("s").names("", "", 99));
+        objects.forEach(name ->
+                assertEquals(office.plainValue(name), restored.space("s").plainValue(name)));
+    }
+
+    private void fill(String name) {
+        office.text("text" + name).append("letters");
+        office.richText("rich" + name).insert(0, "letters");
+        office.counter("count" + name).increment(3);
+        office.movableList("list" + name).add("item");
+        office.map("map" + name).put("key", 1);
+        office.document("document" + name).write(new Offer("wall", 5));
+    }
+
+    @Test
     void defaultsThatADeviceHasGivenUpAreNotBroughtBack() {
         Store backup = Devices.backup(database);
         rule = (user, upload) -> refuseIf(upload.after().set("tools").contains("forbidden"));
