@@ -2,13 +2,16 @@
 package org.crdt4j.replica.queue;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
@@ -38,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  * An operation-based object. The operations of each author have numbers without gaps, so they are numbered again, and so are the dots in them.
  *
  * <p>An operation of a built-in type needs only the operations that it names. One of another type needs all earlier ones. No operation goes
- * ahead of one that is held back, since the two would then count as concurrent.
+ * ahead of an earlier one that is held back, since the two would then count as concurrent. Their times say which is earlier, because work that
+ * returns after a revocation follows newer entries in the log.
  */
 final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
 
@@ -99,9 +103,8 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         final MutableCausalContext known;
         VersionVector addedBase = VersionVector.empty();
 
-        /* the last edit that is left out and that all later ones need */
-        @Nullable
-        OperationsEdit barrier;
+        /* the events of the edits that are left out and that all later ones need, for each author by their times */
+        final Map<ReplicaId, NavigableMap<HybridTimestamp, Dot>> barriers = new LinkedHashMap<>();
 
         /* the event of the edit that ends this generation */
         @Nullable
@@ -281,7 +284,34 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
             generation.absent.addAll(dots.snapshot());
             dots.snapshot()
                     .forEachInterval((author, first, last) -> generation.makers.put(new Dot(author, first), this));
-            generation.barrier = isHeldBack || deletes || !isBuiltin ? this : generation.barrier;
+            if (isHeldBack || deletes || !isBuiltin) {
+                becomeBarrier();
+            }
+        }
+
+        /* A deletion and a base have no time, and precede all operations. */
+        private void becomeBarrier() {
+            HybridTimestamp start = deletes || !log.base().delivered().isEmpty()
+                    ? HybridTimestamp.ZERO
+                    : times().min(Comparator.naturalOrder()).orElse(HybridTimestamp.ZERO);
+            NavigableMap<HybridTimestamp, Dot> byTime =
+                    generation.barriers.computeIfAbsent(event.replica(), any -> new TreeMap<>());
+            byTime.tailMap(start).clear();
+            byTime.put(start, event);
+        }
+
+        /* Returns the last barrier of each author that this edit may have followed. */
+        private List<Dot> earlierBarriers() {
+            HybridTimestamp end = times().max(Comparator.naturalOrder()).orElse(HybridTimestamp.ZERO);
+            List<Dot> found = new ArrayList<>();
+            for (NavigableMap<HybridTimestamp, Dot> byTime : generation.barriers.values()) {
+                Optional.ofNullable(byTime.floorEntry(end)).ifPresent(entry -> found.add(entry.getValue()));
+            }
+            return found;
+        }
+
+        private Stream<HybridTimestamp> times() {
+            return log.operations().stream().map(logged -> logged.operation().time());
         }
     }
 
@@ -310,9 +340,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
 
         Issued issue() {
             long before = lane.last();
-            if (generation.barrier != null) {
-                needed.add(generation.barrier.event);
-            }
+            needed.addAll(edit.earlierBarriers());
             List<Logged<O>> copies = new ArrayList<>();
             for (int index = 0; index < edit.log.operations().size(); index++) {
                 copies.add(copy(index));

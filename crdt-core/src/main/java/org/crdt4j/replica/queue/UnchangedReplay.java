@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An object whose edits stay as they were made. That is right for those that are {@linkplain Reissuable.SelfContained self-contained}, and it
  * is the fallback for the types of the application and for what cannot be read here. An edit with dots needs the edits that it names, and
- * cannot get other numbers. Any other edit may have all that came before it.
+ * cannot get other numbers. Any other edit may have all that its user had seen.
  */
 final class UnchangedReplay implements ObjectReplay {
 
@@ -28,7 +28,10 @@ final class UnchangedReplay implements ObjectReplay {
     private final Codec codec;
     private final boolean hasOtherDefaults;
     private final MutableCausalContext leftOut = new MutableCausalContext();
-    private @Nullable Dot lastLeftOut;
+
+    /* the last edit that is left out among those of returned work, and among the others */
+    private @Nullable Dot lastReturned;
+    private @Nullable Dot lastOther;
 
     /** Creates the replay of an object whose type may be unknown, and whose edits may have been made on initial content that is dropped. */
     UnchangedReplay(@Nullable CrdtType<?, ?, ?> type, Codec codec, boolean hasOtherDefaults) {
@@ -40,21 +43,33 @@ final class UnchangedReplay implements ObjectReplay {
     @Override
     public Edit take(CausalContext events, Message.Part part) {
         return new Edit() {
+            private boolean hasReturned;
+
             @Override
             public Issued issue(Lane lane) {
-                if (lastLeftOut == null && lane.keepsNumbers) {
+                if (lastReturned == null && lastOther == null && lane.keepsNumbers) {
                     return Issued.asMade(part, lane, List.of(), true, () -> {});
                 }
                 List<Dot> named = new ArrayList<>();
                 Object delta = decode(part, named);
                 boolean isMovable = delta != null && !(delta instanceof Causal<?>) && !hasOtherDefaults;
-                return Issued.asMade(part, lane, neededBy(delta, named), isMovable, () -> {});
+                return Issued.asMade(part, lane, neededBy(delta, named, hasReturned), isMovable, () -> {});
             }
 
             @Override
             public void leaveOut(boolean isHeldBack) {
                 leftOut.addAll(events);
-                lastLeftOut = new Dot(events.origin(0), part.last());
+                Dot event = new Dot(events.origin(0), part.last());
+                if (hasReturned) {
+                    lastReturned = event;
+                } else {
+                    lastOther = event;
+                }
+            }
+
+            @Override
+            public void markAsReturned() {
+                hasReturned = true;
             }
         };
     }
@@ -76,7 +91,7 @@ final class UnchangedReplay implements ObjectReplay {
         }
     }
 
-    private List<Dot> neededBy(@Nullable Object delta, List<Dot> named) {
+    private List<Dot> neededBy(@Nullable Object delta, List<Dot> named, boolean hasReturned) {
         if (delta instanceof Causal<?> causal) {
             CausalContext context = causal.context();
             context.minus(context.minus(leftOut.snapshot()))
@@ -84,8 +99,17 @@ final class UnchangedReplay implements ObjectReplay {
                             (origin, low, high) -> named.addAll(List.of(new Dot(origin, low), new Dot(origin, high))));
             return named.stream().filter(leftOut::covers).toList();
         }
-        boolean standsAlone = delta instanceof Reissuable.SelfContained alone && alone.isSelfContained();
-        return standsAlone || lastLeftOut == null ? List.of() : List.of(lastLeftOut);
+        if (delta instanceof Reissuable.SelfContained alone && alone.isSelfContained()) {
+            return List.of();
+        }
+        List<Dot> seen = new ArrayList<>();
+        if (lastReturned != null) {
+            seen.add(lastReturned);
+        }
+        if (lastOther != null && !hasReturned) {
+            seen.add(lastOther);
+        }
+        return seen;
     }
 
     @Override

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.stored;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Lattice;
+import org.crdt4j.crdt.LatticeValue;
+import org.crdt4j.crdt.LatticeVariable;
+import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.faults.Cable;
+import org.crdt4j.faults.Devices;
+import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.faults.Processes;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.tree.MovableTree;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Work that returns after a revocation does not depend on the changes that its user has made while the access was denied. */
+final class ReturnedWorkTest {
+
+    private static final CrdtType<LatticeVariable<Set<String>>, LatticeValue<Set<String>>, ValueChange<Set<String>>>
+            TAGS = LatticeVariable.type("tags", Lattice.<String>union());
+
+    private final Devices devices = new Devices();
+    private final Server server = devices.server(
+            new MemoryStore(), settings -> settings.type(TAGS), endpoint -> endpoint.maxMessageBytes(64 << 10));
+    private final Space office = server.space("s");
+    private final Cable cable = new Cable(server.endpoint());
+    private final Spaces app = Spaces.builder("app")
+            .store(new MemoryStore())
+            .type(TAGS)
+            .server(cable, () -> "ann")
+            .patience(Processes.LONG)
+            .open();
+    private final Space space = app.space("s");
+
+    @AfterEach
+    void close() {
+        app.close();
+        devices.close();
+    }
+
+    /* Writes one value before a revocation and one that is too large after it, and discards what is held back when the access has returned. */
+    private void writeAroundARevocation(BiConsumer<Space, String> write) {
+        Processes.done(space.sync().confirm(() -> space.flag("started").enable()));
+        cable.cut();
+        stored(space, () -> write.accept(space, "early"));
+        long written = System.currentTimeMillis();
+        devices.access.put("ann s", Access.NONE);
+        cable.mend();
+        until(() -> {
+            app.reconnect();
+            return space.sync().status().state() == SyncStatus.State.DENIED
+                    && !space.sync().setAside().isEmpty();
+        });
+        until(() -> System.currentTimeMillis() > written);
+        stored(space, () -> write.accept(space, "x".repeat(70_000)));
+        devices.access.clear();
+        server.endpoint().accessChanged("s");
+        until(() -> reasons().equals(List.of(SyncReason.Kind.LIMIT)));
+        space.sync().setAside().forEach(SetAsideWork::discard);
+        until(() -> space.sync().status().state() == SyncStatus.State.STORED);
+    }
+
+    private List<SyncReason.Kind> reasons() {
+        return space.sync().setAside().stream()
+                .map(work -> work.reason().kind())
+                .toList();
+    }
+
+    @Test
+    void anOperationIsNotHeldBackWithALaterOne() {
+        var type = MovableTree.<String, String>type();
+        writeAroundARevocation((it, name) -> it.operations("folders", type).update(tree -> tree.addTop(name)));
+
+        assertEquals(List.of("early"), office.operations("folders", type).read(MovableTree::tops));
+    }
+
+    @Test
+    void anEditOfAnOwnTypeIsNotHeldBackWithALaterOne() {
+        writeAroundARevocation((it, name) -> it.object("tags", TAGS).update(tags -> tags.update(Set.of(name))));
+
+        assertEquals(Set.of("early"), office.object("tags", TAGS).read(LatticeVariable::value));
+    }
+}
