@@ -365,8 +365,11 @@ final class Component {
         if (hasUnknownType && merging.kind() == null && after != null) {
             advice.onUnknownType(after);
         }
-        boolean mayNeedDefault = after != null && (kind != Kind.REGISTER || read.is(after));
-        if (mayNeedDefault && isUnwritten(places) && writesDefaults(places, read, after, record, plan)) {
+        boolean mayNeedDefault = kind != Kind.REGISTER || read.is(after);
+        if (after != null
+                && mayNeedDefault
+                && isUnwritten(places)
+                && writesDefaults(places, read, after, record, plan)) {
             return;
         }
         Read before = isSupplied(places, read, after, plan) ? new Read.Value(orElse) : read;

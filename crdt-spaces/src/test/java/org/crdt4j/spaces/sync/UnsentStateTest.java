@@ -204,7 +204,7 @@ final class UnsentStateTest {
         });
         isRuleDown = () -> !ann.spaces().sync().setAside().isEmpty();
         grant(Access.WRITE);
-        Line.until(isRuleDown::getAsBoolean);
+        Line.until(isRuleDown);
 
         Space restored = restore(backup, ann);
 
