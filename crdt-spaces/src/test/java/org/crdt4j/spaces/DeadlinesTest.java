@@ -418,6 +418,25 @@ final class DeadlinesTest extends DeadlineScenarios {
     }
 
     @Test
+    void spaceOfAnotherService_getsADeadlineByAWriteOrATakeOver_andNotByARead() {
+        List<String> all = List.of("read", "written", "taken over later");
+        abandonCarts(new Line(processes.store), this::timed, all);
+        for (int start = 0; start < 2; start++) {
+            try (Spaces spaces = processes.start(this::withCarts).spaces()) {
+                all.forEach(
+                        name -> assertEquals(1, spaces.space(name).set("cart").size()));
+                spaces.space("written").counter("visits").increment();
+            }
+        }
+
+        roundsUntilCartsExpire(processes.start(builder -> withCarts(builder).takeOverExpiry("taken")));
+
+        assertEquals(
+                List.of(1, 0, 0),
+                all.stream().map(name -> inStore(name).set("cart").size()).toList());
+    }
+
+    @Test
     void processThatForgets_doesNotVisitTheSpacesOfOneThatKeepsTraces() {
         abandonCarts("ann");
         Running forgetting = processes.start(builder -> withCarts(builder).forgetAfter(DAY));

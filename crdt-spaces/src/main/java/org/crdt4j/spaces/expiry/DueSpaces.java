@@ -58,7 +58,7 @@ public final class DueSpaces {
         this.marks = marks;
         this.executor = executor;
         this.diagnostics = diagnostics;
-        inspection = new Inspection(store, marks, takenOverPrefixes);
+        inspection = new Inspection(store, marks);
         turn = new Turn(store, marks.stamp, takenOverPrefixes);
     }
 

@@ -28,13 +28,11 @@ final class Inspection {
 
     private final Store store;
     private final DeadlineMarks marks;
-    private final List<String> takenOverPrefixes;
     private boolean hasReported;
 
-    Inspection(Store store, DeadlineMarks marks, List<String> takenOverPrefixes) {
+    Inspection(Store store, DeadlineMarks marks) {
         this.store = store;
         this.marks = marks;
-        this.takenOverPrefixes = takenOverPrefixes;
     }
 
     /** Goes on from the position of a turn, and notes there how far it has come and when to go on. */
@@ -45,7 +43,7 @@ final class Inspection {
             List<Store.Changed> page = store.feed(turn.feedPosition, PAGE);
             for (Store.Changed changed : page) {
                 if (changed.head().position() > 0 && !changed.head().hasStamp(marks.stamp)) {
-                    if (takenOverPrefixes.stream().noneMatch(changed.space()::startsWith)) {
+                    if (!marks.isTakenOver(changed.space())) {
                         reportOnce(changed.space());
                     } else if (left-- == 0) {
                         return;

@@ -189,6 +189,9 @@ public abstract class LoadedSpace extends Cached {
             tail.add(read);
         }
         held = lease;
+        if (deadline != null) {
+            deadline.beforeLoad(read.head);
+        }
         int lineage = lease.lineage();
         ReplicaHost.of(replica).log().setLineage(lineage + present.number());
         unconfirmed.attach();
@@ -550,9 +553,14 @@ public abstract class LoadedSpace extends Cached {
             marks.putAll(generation.marks());
         }
         if (deadline != null) {
-            deadline.beginCommit(marks);
+            deadline.beginCommit(batch, marks);
         }
         return marks;
+    }
+
+    /** Whether the commit that has begun stores the deadline of this space, if it has one. */
+    boolean storesDeadline() {
+        return deadline != null && !deadline.isOnlyRead();
     }
 
     /** Returns further marks that go into each commit. */

@@ -119,7 +119,8 @@ public final class LoadedSpaces {
         return new DeadlineMarks(
                 HostSettings.clock(replicas),
                 HostSettings.timesToLive(replicas),
-                HostSettings.forgetAfterMillis(replicas));
+                HostSettings.forgetAfterMillis(replicas),
+                settings.takenOverPrefixes());
     }
 
     private void refreshSoon(String space) {

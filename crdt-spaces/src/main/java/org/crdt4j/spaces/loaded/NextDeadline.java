@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.store.Store;
@@ -27,6 +28,7 @@ final class NextDeadline {
     private volatile @Nullable Found found;
 
     private volatile boolean hidesCommits;
+    private volatile boolean isOnlyRead;
 
     /* Only the writer uses these: the time of the last mark that it has stored, and of the one in the present commit. */
     private long stored = Long.MAX_VALUE;
@@ -53,6 +55,19 @@ final class NextDeadline {
         }
     }
 
+    /** Must be called before the first commit, with the head from which the space is loaded. */
+    void beforeLoad(Store.Head head) {
+        isOnlyRead = marks.hasTimesToLive && !head.hasStamp(marks.stamp) && !marks.isTakenOver(space);
+    }
+
+    /**
+     * Returns whether the space may belong to another service, and this process has changed none of its objects. A reader commits the ages of
+     * the objects, but must give the space neither a deadline nor its stamp.
+     */
+    boolean isOnlyRead() {
+        return isOnlyRead;
+    }
+
     /** Must be called after a load with all changes, before anything expires. Their writer may have been killed before it recorded their age. */
     void afterLoad(Store store, LogRead read) {
         if (marks.hasTimesToLive) {
@@ -61,11 +76,18 @@ final class NextDeadline {
     }
 
     /** Adds a mark to those of a commit, unless the store is sure to have an earlier one. */
-    void beginCommit(Map<String, byte[]> ofCommit) {
+    void beginCommit(Unconfirmed.Batch batch, Map<String, byte[]> ofCommit) {
+        if (isOnlyRead) {
+            isOnlyRead = batch.runs().stream()
+                    .allMatch(run -> ReplicaHost.of(replica)
+                            .log()
+                            .objectsIn(run.messages())
+                            .isEmpty());
+        }
         Found next = found;
         committing = stored;
         committingLastChange = storedLastChange;
-        if (next == null) {
+        if (next == null || isOnlyRead) {
             return;
         }
         long now = next.millis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - next.nanos);
@@ -96,7 +118,7 @@ final class NextDeadline {
      * stamp of that commit hides. So a mark is stored if they have brought the deadline forward.
      */
     void afterRead(Store store, int generation) {
-        if (!hidesCommits) {
+        if (!hidesCommits || isOnlyRead) {
             return;
         }
         hidesCommits = false;

@@ -53,6 +53,7 @@ public final class Writer implements Runnable {
         final Map<String, Store.Append> appends = new LinkedHashMap<>();
         final List<Packed> packed = new ArrayList<>();
         final List<LoadedSpace> asking = new ArrayList<>(0);
+        boolean lacksADeadline;
 
         void askForHead(String space, int generation) {
             appends.put(space, new Store.Append(space, generation, List.of()));
@@ -236,8 +237,9 @@ public final class Writer implements Runnable {
         try {
             HeldLease.Moment begun = HeldLease.Moment.now();
             List<Store.Append> batch = List.copyOf(commit.appends.values());
-            Map<String, Store.Head> heads =
-                    deadlines == null ? held.lease.append(batch) : held.lease.append(batch, deadlines.stamp);
+            Map<String, Store.Head> heads = deadlines == null || commit.lacksADeadline
+                    ? held.lease.append(batch)
+                    : held.lease.append(batch, deadlines.stamp);
             committed(commit, heads);
             held.renewed(begun);
             renewAt = begun.nanos() + renewalNanos;
@@ -273,6 +275,7 @@ public final class Writer implements Runnable {
             commit.asking.add(loaded);
         } else if (loaded.mayStore(batch)) { // otherwise it asks again when it has been read
             pack(loaded, batch, commit);
+            commit.lacksADeadline |= !loaded.storesDeadline();
         }
     }
 

@@ -50,13 +50,16 @@ public final class DeadlineMarks {
     public final boolean hasTimesToLive;
 
     private final Clock clock;
+    private final List<String> takenOverPrefixes;
     private final String prefix;
     private final String nameOfLastChange;
     private final long stepMillis;
 
     /** Creates the marks for the wall clock of the replicas and their settings. */
-    public DeadlineMarks(Clock clock, Map<String, Duration> timesToLive, long forgetAfterMillis) {
+    public DeadlineMarks(
+            Clock clock, Map<String, Duration> timesToLive, long forgetAfterMillis, List<String> takenOverPrefixes) {
         this.clock = clock;
+        this.takenOverPrefixes = takenOverPrefixes;
         hasTimesToLive = !timesToLive.isEmpty();
         stamp = stampOf(timesToLive, forgetAfterMillis);
         prefix = String.format(Locale.ROOT, "due/%06x/", stamp);
@@ -80,6 +83,11 @@ public final class DeadlineMarks {
         long hash = UUID.nameUUIDFromBytes(settings.getBytes(StandardCharsets.UTF_8))
                 .getLeastSignificantBits();
         return (int) Math.max(1, Store.Head.stamped(0, (int) hash));
+    }
+
+    /** Returns whether the application has named a space as its own, whoever has written it. */
+    public boolean isTakenOver(String space) {
+        return takenOverPrefixes.stream().anyMatch(space::startsWith);
     }
 
     /** Returns the present time. The clock may be code of the application, so the writer must not call this. */
