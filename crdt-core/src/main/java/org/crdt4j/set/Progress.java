@@ -121,6 +121,10 @@ final class Progress<P> extends AbstractSet<P> {
             if (one.first().isEmpty() && one.second().isEmpty() && other.second() instanceof Progress) {
                 return other;
             }
+            if (other.second() instanceof Progress
+                    && other.second().size() > one.second().size()) {
+                return join(other, one); // a join takes time for its second argument
+            }
             Map<Set<P>, Optional<Integer>> joinedSeals = seals.join(one.first(), other.first());
             Progress<P> joined = of(new Both<>(joinedSeals, one.second())).plus(other.second());
             return joined == one.second() ? one : new Both<>(joinedSeals, joined);
