@@ -74,6 +74,15 @@ final class RecordShapesTest {
 
     record Chain(int weight, Optional<Chain> next) {}
 
+    record Pile(
+            Set<String> photos,
+            @MergeAs(Kind.COUNTER) int views,
+            @MergeAs(Kind.TEXT) String notes) {}
+
+    record Label(String text, Set<String> tags) {}
+
+    record Piles(@MergeByKey Map<String, Pile> piles, Optional<Label> label) {}
+
     record Alike(int id, String name) {
         @Override
         public boolean equals(Object other) {
@@ -126,6 +135,7 @@ final class RecordShapesTest {
                 Lenient.class,
                 Nullables.class,
                 Chain.class,
+                Piles.class,
                 Alikes.class,
                 Generic.class,
                 Copying.class

@@ -3,15 +3,23 @@ package org.crdt4j.testkit;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeById;
+import org.crdt4j.document.MergeByKey;
+import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.replica.Replica;
 import org.jspecify.annotations.Nullable;
@@ -93,14 +101,14 @@ record RecordCase(Object start, List<RecordEdit> edits) {
 
     private void checkMerge(Replica replica) {
         boolean areIndependent = edits.size() < 2 || edits.get(0).isIndependentOf(edits.get(1));
-        Object found;
+        Object record;
         try {
-            found = Shape.contentOf(
-                    replica.document("record").read((Document document) -> document.readAny(start.getClass())));
+            record = replica.document("record").read((Document document) -> document.readAny(start.getClass()));
         } catch (IllegalStateException refusal) {
             throw refused(refusal.getMessage() + " (" + refusal.getCause() + ")");
         }
-        /* What a removal leaves beside an edit of the removed part is hidden, so that the removal wins. */
+        Object found = Shape.contentOf(record);
+        /* What a removal leaves beside an edit of the removed part is hidden unless it is a whole record. */
         Map<?, String> hidden = replica.document("record").hiddenParts(start.getClass());
         if (!hidden.isEmpty() && (areIndependent || edits.stream().noneMatch(RecordEdit::isRemoval))) {
             throw refused(hidden);
@@ -110,7 +118,7 @@ record RecordCase(Object start, List<RecordEdit> edits) {
             List<Object> alone = edits.stream()
                     .flatMap(edit -> inTurn(List.of(edit)).stream())
                     .toList();
-            if (!alone.contains(found)) {
+            if (!alone.contains(found) && !hasWholeRemainder(record)) {
                 throw new LawViolation(
                         "WholeOrAbsent", "a record that is removed beside an edit is whole or absent", alone, found);
             }
@@ -132,6 +140,46 @@ record RecordCase(Object start, List<RecordEdit> edits) {
                         found);
             }
         }
+    }
+
+    /* Returns whether a merged record differs from that of the remover only in the removed part, and has lost no register there. */
+    private boolean hasWholeRemainder(Object merged) {
+        int remover = edits.get(0).removesRecordOf(edits.get(1)) ? 0 : 1;
+        List<RecordEdit> removal = List.of(edits.get(remover));
+        return new RecordCase(merged, removal).inTurn(removal).equals(inTurn(removal))
+                && hasRegistersOf(merged, edits.get(1 - remover).applyTo(start));
+    }
+
+    private static boolean hasRegistersOf(@Nullable Object left, @Nullable Object written) {
+        if (left instanceof Optional<?> rest && written instanceof Optional<?> whole) {
+            return hasRegistersOf(rest.orElse(null), whole.orElse(null));
+        } else if (written == null || !RecordType.describes(written.getClass())) {
+            return Objects.equals(Shape.contentOf(left), Shape.contentOf(written));
+        }
+        return left == null
+                || (left.getClass() == written.getClass()
+                        && RecordType.of(written.getClass()).parts().stream()
+                                .allMatch(part -> hasRegistersOf(part, part.valueIn(left), part.valueIn(written))));
+    }
+
+    private static boolean hasRegistersOf(RecordPart part, @Nullable Object left, @Nullable Object written) {
+        MergeAs declared = part.annotation(MergeAs.class);
+        if (part.annotation(MergeByKey.class) != null || part.annotation(MergeById.class) != null) {
+            return recordsIn(left).allMatch(rest -> recordsIn(written).anyMatch(whole -> hasRegistersOf(rest, whole)));
+        }
+        boolean hasNoRegister = declared == null
+                ? written instanceof Set
+                : !EnumSet.of(Kind.REGISTER, Kind.MULTI_VALUE, Kind.DOCUMENT).contains(declared.value());
+        return hasNoRegister || hasRegistersOf(left, written);
+    }
+
+    private static Stream<Object> recordsIn(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return recordsIn(map.values());
+        } else if (value instanceof Collection<?> all) {
+            return all.stream().flatMap(RecordCase::recordsIn);
+        }
+        return value != null && RecordType.describes(value.getClass()) ? Stream.of(value) : Stream.empty();
     }
 
     private static LawViolation refused(Object reason) {

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code ReadsAsWritten}: a record comes back as it was written, also at another replica.
  * <li>{@code KeepsBothEdits}: concurrent edits of different fields, keys, items or elements both take effect. A component with
  * {@code @MergeAs(Kind.REGISTER)} counts as one field.
- * <li>{@code WholeOrAbsent}: a nested record or an item that is removed beside an edit of it is whole or absent.
+ * <li>{@code WholeOrAbsent}: a nested record or an item that is removed beside an edit of it is absent, or has the values
+ * of all its registers.
  * <li>{@code AcceptsMerges}: the constructors accept the result of two edits that they accept one by one.
  * <li>{@code NoSurprises}: no read or write fails.
  * </ul>
