@@ -50,14 +50,14 @@ final class OutermostRecord {
         }
         /* What an expiry has left is no deleted record, and the rest of it may still be written back. */
         if (!root.isVacant() && (replaces || (Remainders.isDeleted(root) && !root.hasExpired())) && isRemoved()) {
-            Read start = startOfNewRecord(before, after);
-            plan.afterRemoval(root::clear, rest -> compare(start, after, rest));
+            plan.afterRemoval(root::clear, rest -> compare(before, after, rest));
             return plan.run();
         }
         if (before instanceof Read.Refused hidden && new NeededValues(policy).lacksProperty(hidden)) {
             new NeededValues(policy).checkReplaceable("the document", hidden, after, plan); // find has not shown it
         }
-        boolean isNew = purpose == WritePlan.Purpose.CHANGE && root.isVacant();
+        /* Content that has not arrived yet, or may be written back, would count twice. */
+        boolean isNew = purpose == WritePlan.Purpose.CHANGE && root.wasEmptied() && !root.hasExpired();
         compare(isNew ? startOfNewRecord(before, after) : before, after, plan);
         return plan.run();
     }

@@ -328,6 +328,14 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return child;
     }
 
+    /** Returns whether this is a whole object that has no key, although it is known to have been changed. */
+    @InternalApi
+    public final boolean wasEmptied() {
+        return outer == null
+                && isVacant()
+                && !replicaContext().context().snapshot().isEmpty();
+    }
+
     /** Returns what is kept of the reads of this map. */
     @InternalApi
     public final KeptReads keptReads() {

@@ -150,6 +150,17 @@ final class DeletedRecordsTest extends TwoWriters {
     }
 
     @Test
+    void changedCopyAtAReplicaThatLacksTheRecordYet_countsNothingTwice() {
+        Logbook read = new Logbook("Gull", Set.of("Ann"), 5, "calm");
+        Logbook changed = new Logbook("Gull", Set.of("Ann"), 4, "calm");
+        ann.write(read);
+
+        bob.write(read, changed);
+
+        assertAgreeOn(changed);
+    }
+
+    @Test
     void updateBeforeAnExpiredRecordIsWrittenBack_keepsTheEditThatRescuesIt() {
         AtomicLong time = new AtomicLong(1);
         try (Replica one = expiring("one", time);
