@@ -85,7 +85,7 @@ public final class DeadlineMarks {
         return (int) Math.max(1, Store.Head.stamped(0, (int) hash));
     }
 
-    /** Returns whether the application has named a space as its own, whoever has written it. */
+    /** Returns whether the application has named a space as its own in {@code takeOverExpiry}. */
     public boolean isTakenOver(String space) {
         return takenOverPrefixes.stream().anyMatch(space::startsWith);
     }

@@ -40,6 +40,7 @@ import org.crdt4j.replica.ReplicaObjects;
  * <ul>
  *   <li>The earlier change adds an item to a list with ids or to a movable list, or a node to a tree. The later one edits or moves that item or
  *       node, or puts a node below it. A new value for an item of a movable list is still sent.
+ *   <li>The earlier change creates a document. The later one edits its record, whose constructor needs a value of the earlier change.
  *   <li>The earlier change inserts rich text, and the later one formats only that text.
  *   <li>Both append to one causal log, and the earlier change is held back.
  *   <li>Both change one operation-based object, and the earlier change is refused. The later one overwrites or removes its value, or inserts beside
