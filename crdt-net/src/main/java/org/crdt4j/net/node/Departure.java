@@ -164,9 +164,12 @@ final class Departure {
         return heirs;
     }
 
-    /** Returns how many events of a version are not known to be at a node that stays or has a storage. */
+    /**
+     * Returns how many events of a version are not known to be at a node that stays or has a storage. After a wait that has succeeded there
+     * are none: events of peers may have arrived meanwhile, but this node has not promised to keep them.
+     */
     long remaining(VersionVector here) {
-        if (outcome == Outcome.HANDED_OVER || isFinished) {
+        if (outcome == Outcome.HANDED_OVER || outcome == Outcome.NOTHING_NEW) {
             return 0;
         }
         VersionVector elsewhere = outOfReach.values().stream().reduce(stored, VersionVector::join);

@@ -2,9 +2,11 @@
 package org.crdt4j.net.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
@@ -80,6 +82,24 @@ final class DepartureTest {
         cluster.run(Duration.ofSeconds(2));
         stopWithin(4, receiver, forGood);
         assertEquals(0, receiver.remaining);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 500, 1200, 1250, 1275})
+    void nodeThatStopsWhileOthersWrite_reportsNoLossOfTheirChanges(int millisOneWay) {
+        cluster.nearest = Duration.ofMillis(millisOneWay / 2);
+        cluster.farthest = Duration.ofMillis(millisOneWay);
+        var others = List.of(join(2), join(3), join(4));
+        cluster.run(Duration.ofSeconds(10));
+        for (int step = 0; step < 500; step++) {
+            write(others.get(step % others.size()), 10);
+            cluster.run(Duration.ofMillis(20));
+            if (step == 100) {
+                first.stop(false);
+            }
+        }
+        assertFalse(first.up);
+        assertEquals(0, first.remaining);
     }
 
     @Test

@@ -331,6 +331,10 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             cluster.speaker = end.other == null ? null : end.other.node;
             Reaction reaction = replica.receive(data.body());
             step(engine -> engine.reacted(end.link, data, reaction, cluster.now));
+            Readiness readiness = engine.peers().readiness();
+            if (!readiness.hasData() && readiness.targets().stream().anyMatch(replica::covers)) {
+                step(engine -> readiness.complete());
+            }
         } catch (CorruptDataException e) {
             throw new RefusedException(RejectReason.CORRUPT_DATA, String.valueOf(e.getMessage()));
         } catch (CrdtException e) {
