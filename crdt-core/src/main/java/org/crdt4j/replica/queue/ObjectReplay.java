@@ -33,6 +33,11 @@ sealed interface ObjectReplay permits StoreReplay, OperationsReplay, UnchangedRe
             return List.of();
         }
 
+        /** Whether this edit keeps its time if it is issued after those that a lane has. */
+        default boolean canFollow(Lane lane) {
+            return true;
+        }
+
         /** Lets this edit keep the content that its removers remove, because they follow it. */
         default void keepWhole() {}
 

@@ -250,6 +250,13 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                     () -> {});
         }
 
+        /* The times of one author have to rise. */
+        @Override
+        public boolean canFollow(Lane lane) {
+            NavigableMap<HybridTimestamp, Long> issued = generation.issued.get(lane.author);
+            return issued == null || times().allMatch(time -> issued.ceilingKey(time) == null);
+        }
+
         @Override
         public void keepWhole() {
             isWhole = true;

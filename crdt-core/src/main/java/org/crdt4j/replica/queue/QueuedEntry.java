@@ -52,6 +52,10 @@ final class QueuedEntry<R> {
         return verdict != null && verdict.outcome == outcome;
     }
 
+    boolean canFollow(Lane lane) {
+        return edits.stream().allMatch(edit -> edit.canFollow(lane));
+    }
+
     /** Returns the entry on the present state, which does not change yet. */
     Attempt issue(Lane lane) {
         return new Attempt(edits.stream().map(edit -> edit.issue(lane)).toList());

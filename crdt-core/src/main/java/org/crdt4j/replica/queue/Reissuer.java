@@ -229,8 +229,13 @@ public final class Reissuer<R> {
     /* A group that has lost content may have lost its cause too. So it waits, and is held back again if it has to be. */
     private boolean holdBack(List<QueuedEntry<R>> group, Map<Lane, List<QueuedEntry<R>>> stillHeld) {
         Lane lane = Lane.of(Purpose.HOLD_BACK, identities.get());
+        Map<Lane, List<QueuedEntry<R>>> lanes = new LinkedHashMap<>();
         boolean staysHeld = group.stream().noneMatch(entry -> verdicts.released.contains(entry.push.origin()));
         for (QueuedEntry<R> entry : group) {
+            if (!entry.canFollow(lane)) { // an older write would get a later time, and win
+                lane = Lane.of(Purpose.HOLD_BACK, identities.get());
+            }
+            lanes.computeIfAbsent(lane, any -> new ArrayList<>()).add(entry);
             Attempt attempt = entry.issue(lane);
             if (!attempt.isPossible()) {
                 return false;
@@ -244,9 +249,10 @@ public final class Reissuer<R> {
                         .add(entry);
             }
         }
-        additions.addAll(lane.pushes);
-        if (staysHeld && !lane.pushes.isEmpty()) {
-            stillHeld.put(lane, group);
+        lanes.keySet().removeIf(each -> each.pushes.isEmpty());
+        lanes.keySet().forEach(each -> additions.addAll(each.pushes));
+        if (staysHeld) {
+            stillHeld.putAll(lanes);
         }
         return true;
     }

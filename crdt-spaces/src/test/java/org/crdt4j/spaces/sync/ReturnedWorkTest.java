@@ -17,12 +17,15 @@ import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Work that returns after a revocation does not depend on the changes that its user has made while the access was denied. */
 final class ReturnedWorkTest {
@@ -30,9 +33,12 @@ final class ReturnedWorkTest {
     private static final CrdtType<LatticeVariable<Set<String>>, LatticeValue<Set<String>>, ValueChange<Set<String>>>
             TAGS = LatticeVariable.type("tags", Lattice.<String>union());
 
+    private static final String LARGE = "x".repeat(70_000);
+
     private final Devices devices = new Devices();
-    private final Server server = devices.server(
-            new MemoryStore(), settings -> settings.type(TAGS), endpoint -> endpoint.maxMessageBytes(64 << 10));
+    private final MemoryStore database = new MemoryStore();
+    private final Server server =
+            devices.server(database, settings -> settings.type(TAGS), endpoint -> endpoint.maxMessageBytes(64 << 10));
     private final Space office = server.space("s");
     private final Cable cable = new Cable(server.endpoint());
     private final Spaces app = Spaces.builder("app")
@@ -51,9 +57,16 @@ final class ReturnedWorkTest {
 
     /* Writes one value before a revocation and one that is too large after it, and discards what is held back when the access has returned. */
     private void writeAroundARevocation(BiConsumer<Space, String> write) {
+        writeAroundARevocation(write, "early", LARGE);
+        until(() -> reasons().equals(List.of(SyncReason.Kind.LIMIT)));
+        space.sync().setAside().forEach(SetAsideWork::discard);
+        until(() -> space.sync().status().state() == SyncStatus.State.STORED);
+    }
+
+    private void writeAroundARevocation(BiConsumer<Space, String> write, String early, String late) {
         Processes.done(space.sync().confirm(() -> space.flag("started").enable()));
         cable.cut();
-        stored(space, () -> write.accept(space, "early"));
+        stored(space, () -> write.accept(space, early));
         long written = System.currentTimeMillis();
         devices.access.put("ann s", Access.NONE);
         cable.mend();
@@ -63,12 +76,9 @@ final class ReturnedWorkTest {
                     && !space.sync().setAside().isEmpty();
         });
         until(() -> System.currentTimeMillis() > written);
-        stored(space, () -> write.accept(space, "x".repeat(70_000)));
+        stored(space, () -> write.accept(space, late));
         devices.access.clear();
         server.endpoint().accessChanged("s");
-        until(() -> reasons().equals(List.of(SyncReason.Kind.LIMIT)));
-        space.sync().setAside().forEach(SetAsideWork::discard);
-        until(() -> space.sync().status().state() == SyncStatus.State.STORED);
     }
 
     private List<SyncReason.Kind> reasons() {
@@ -83,6 +93,39 @@ final class ReturnedWorkTest {
         writeAroundARevocation((it, name) -> it.operations("folders", type).update(tree -> tree.addTop(name)));
 
         assertEquals(List.of("early"), office.operations("folders", type).read(MovableTree::tops));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void theLaterWriteWinsWhicheverIsHeldBack(boolean isEarlyHeldBack, boolean isLateHeldBack) {
+        var type = OpLastWriterWinsMap.<String, String>type();
+        writeAroundARevocation(
+                (it, value) -> it.update(tx -> {
+                    tx.operations("operations", type).update(map -> map.put("key", value));
+                    tx.map("states").put("key", value);
+                    tx.counter("writes").increment();
+                }),
+                "soon" + (isEarlyHeldBack ? LARGE : ""),
+                "late" + (isLateHeldBack ? LARGE : ""));
+        until(() -> Set.copyOf(reasons()).equals(Set.of(SyncReason.Kind.LIMIT)));
+
+        Server larger = devices.server(database, settings -> settings, endpoint -> endpoint);
+        cable.leadTo(larger.endpoint());
+        cable.cut();
+        cable.mend();
+        until(() -> {
+            app.reconnect();
+            return larger.space("s").counter("writes").value() == 2;
+        });
+
+        for (Space each : List.of(space, larger.space("s"))) {
+            String ofOperations =
+                    each.operations("operations", type).read(map -> map.value().get("key"));
+            assertEquals("late", ofOperations.substring(0, 4));
+            assertEquals(
+                    "late",
+                    each.<String, String>map("states").snapshot().get("key").substring(0, 4));
+        }
     }
 
     @Test
