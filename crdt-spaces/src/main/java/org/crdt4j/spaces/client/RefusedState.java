@@ -145,7 +145,9 @@ final class RefusedState {
                 .map(Map.Entry::getValue)
                 .distinct()
                 .toList();
-        OwnChanges.Sources sources = loaded.readLog().sources(UnsentNotes.read(store, track.space, server));
+        /* A restore may have lost confirmed events, but none of the refused objects, so the notes about these still hold. */
+        List<byte[]> notes = UnsentNotes.read(store, track.space, server.join(backlog.confirmed));
+        OwnChanges.Sources sources = loaded.readLog().sources(notes);
         Map<SyncReason, OwnChanges> work = state.divide(OwnChanges.since(loaded.replica(), server, sources), reasons);
         if (!work.keySet().containsAll(edited) || (edited.isEmpty() && initial.isEmpty())) {
             return false;

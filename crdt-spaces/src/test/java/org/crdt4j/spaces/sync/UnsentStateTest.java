@@ -3,6 +3,7 @@ package org.crdt4j.spaces.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -190,6 +191,37 @@ final class UnsentStateTest {
         }
         assertEquals(
                 Set.of("forbidden"), onlyWork(ann, "tools").read().set("tools").snapshot());
+    }
+
+    @Test
+    void workThatIsRefusedAfterARestoreShowsOnlyTheChangesOfItsUser() {
+        office.pnCounter("bought").increment(40);
+        office.set("staff").add("bob");
+        Processes.done(office.confirm(() -> office.growOnlySet("shops").add("north")));
+        Store backup = Devices.backup(database);
+        int entries = database.read("s", 0).entries().size();
+        // No client can bring back the notes of this server about the age of objects.
+        Server expiring = devices.server(
+                database, settings -> settings.timeToLive("staff", Duration.ofHours(1)), endpoint -> endpoint);
+        assertEquals(1, expiring.space("s").set("staff").size());
+        Line.until(() -> database.read("s", 0).entries().size() > entries);
+        Device ann = readerAfter(space -> space.update(tx -> {
+            tx.set("tools").add("forbidden");
+            tx.pnCounter("bought").increment();
+            tx.growOnlySet("shops").add("south");
+        }));
+        grant(Access.NONE);
+        ann.await("s", State.DENIED);
+        isRuleDown = () -> true;
+        grant(Access.WRITE);
+        Line.until(() -> ann.spaces().sync().setAside().isEmpty());
+
+        Space restored = restore(backup, ann);
+
+        assertEquals(40, restored.pnCounter("bought").value());
+        var work = onlyWork(ann, "tools", "bought", "shops").read();
+        assertEquals(1, work.pnCounter("bought").value());
+        assertEquals(Set.of("south"), work.growOnlySet("shops").snapshot());
     }
 
     @Test
