@@ -180,11 +180,22 @@ final class Backlog {
 
     /** Returns whether some events belong to a waiting entry that still has its content. */
     boolean hasContentOf(CausalContext events) {
-        if (confirmed.covers(lastEventsOf(events))) {
+        if (isConfirmed(events)) {
             return false;
         }
         waitingByEvent = waitingByEvent == null ? new EntryIndex(waiting) : waitingByEvent;
         return waitingByEvent.endingIn(events).stream().anyMatch(entry -> events.covers(entry.events()));
+    }
+
+    /* Each upload asks this about all work of its space, so it allocates nothing. */
+    private boolean isConfirmed(CausalContext events) {
+        for (int index = 0; index < events.originCount(); index++) {
+            ReplicaId origin = events.origin(index);
+            if (!confirmed.covers(origin, events.max(origin))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns whether the space still has the changes of some work, because the step that has stored the work did not end. */

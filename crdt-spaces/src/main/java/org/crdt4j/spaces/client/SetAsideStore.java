@@ -457,15 +457,14 @@ final class SetAsideStore {
     List<Work> putBack(Track track, LoadedSpace loaded, int generation) {
         List<Work> returned = new ArrayList<>();
         List<Work> pieces = new ArrayList<>(of(track.space));
+        pieces.removeIf(work -> !work.awaitsAccess());
         /* A piece may build on another one that has the same time. */
         pieces.sort(Comparator.comparingLong(work ->
                 work.base().origins().stream().mapToLong(work.base()::get).sum()));
         for (Work work : pieces) {
-            byte[] changes = work.awaitsAccess() ? changesOf(work) : null;
+            byte[] changes = changesOf(work);
             if (changes == null) {
-                if (work.awaitsAccess()) {
-                    returned.add(work); // another program has discarded it, or has put it back
-                }
+                returned.add(work); // another program has discarded it, or has put it back
                 continue;
             }
             if (work.generation() >= 0 && work.generation() != generation) {
