@@ -76,6 +76,9 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         generations.add(first);
     }
 
+    /** The event of an edit that has created a key, and the time of that operation. */
+    private record Creator(Dot event, HybridTimestamp time) {}
+
     /** The operations between two deletions of the object. */
     private final class Generation {
 
@@ -96,8 +99,8 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         final NavigableMap<Dot, OperationsEdit> makers = new TreeMap<>();
         final List<OperationsEdit> leftOut = new ArrayList<>();
 
-        /* the events of these edits, by the keys that they have created */
-        final Map<Object, List<Dot>> creators = new HashMap<>();
+        /* these edits, by the keys that they have created */
+        final Map<Object, List<Creator>> creators = new HashMap<>();
 
         /* the operations of the server and of the edits so far, and the last base that has added to them */
         final MutableCausalContext known;
@@ -285,7 +288,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
                             .forEach(key -> generation
                                     .creators
                                     .computeIfAbsent(key, any -> new ArrayList<>())
-                                    .add(event));
+                                    .add(new Creator(event, logged.operation().time())));
                 }
             }
             generation.absent.addAll(dots.snapshot());
@@ -391,7 +394,10 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
         private O renamed(Tagged<O> tagged) {
             if (tagged.operation() instanceof Reissuable.Operation<?> known) {
                 Reissuable.Operation<O> operation = (Reissuable.Operation<O>) known;
-                operation.neededKeys().forEach(key -> needed.addAll(generation.creators.getOrDefault(key, List.of())));
+                operation.neededKeys().stream()
+                        .flatMap(key -> generation.creators.getOrDefault(key, List.of()).stream())
+                        .filter(creator -> creator.time().compareTo(tagged.time()) <= 0)
+                        .forEach(creator -> needed.add(creator.event()));
                 /* What is held back has its new names by now, since no operation goes ahead of it. */
                 return operation.renamed(dots -> generation.names.of(
                         lane.purpose == Purpose.SEND ? dots.minus(generation.absent.snapshot()) : dots));

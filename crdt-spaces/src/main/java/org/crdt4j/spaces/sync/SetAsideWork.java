@@ -91,7 +91,8 @@ public interface SetAsideWork {
 
     /**
      * Deletes the changes from the device. It does nothing if they are gone. Changes that are held back leave their space once the device is
-     * online, unless the server has taken them by then.
+     * online, unless the server has taken them by then. Changes of another piece that need them leave the space too. Those are never sent, and
+     * stay readable as a piece with the same reason.
      *
      * <p>An operation-based object or a two-phase set records a removal beside the value. So a held-back value in it waits for the server even
      * after the user has removed it, and only this call ends that.

@@ -95,6 +95,20 @@ final class ReturnedWorkTest {
         assertEquals(List.of("early"), office.operations("folders", type).read(MovableTree::tops));
     }
 
+    @Test
+    void anEditOfANodeIsNotHeldBackWithALaterAdditionOfThatNode() {
+        var type = MovableTree.<String, String>type();
+        space.operations("folders", type).update(tree -> tree.addTop("inbox", "first"));
+
+        writeAroundARevocation((it, name) -> it.operations("folders", type)
+                .update(tree -> tree.contains("inbox") ? tree.rename("inbox", name) : tree.addTop("inbox", name)));
+
+        assertEquals(
+                "early",
+                office.operations("folders", type)
+                        .read(tree -> tree.name("inbox").orElseThrow()));
+    }
+
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true"})
     void theLaterWriteWinsWhicheverIsHeldBack(boolean isEarlyHeldBack, boolean isLateHeldBack) {
