@@ -275,8 +275,10 @@ final class Departure {
     private @Nullable Outcome decide(List<Link> links, long now) {
         boolean isLate = now - startedAt >= limit - limit / 10;
         boolean hasRoute = receipts.distance() < Receipt.NO_ROUTE;
-        if (hasRoute) {
+        if (hasRoute || links.stream().anyMatch(this::mayBecomeRoute)) {
             searchUntil = now + SEARCH_NANOS;
+        }
+        if (hasRoute) {
             untried = null;
         }
         boolean expectsAnswer = links.stream().anyMatch(link -> isAwaited(link) && isInTime(link, now));
@@ -323,6 +325,11 @@ final class Departure {
                         || (holdings.hasStorage()
                                 && state.theirs.held < state.theirs.heard
                                 && !state.theirs.isRefused));
+    }
+
+    /* The question may wait behind the data for longer than a search takes. If that link breaks, a whole search must still follow. */
+    private boolean mayBecomeRoute(Link link) {
+        return !hasAnswered(link) && mayTakeMore(link);
     }
 
     /* A peer may be paused, or refuse only a part of a long answer. */

@@ -52,6 +52,24 @@ final class DepartureTest {
         assertEquals(1, second.replica.replica().set("orders").size());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 7, 12})
+    void linkThatBreaksBeforeThePeerAnswers_isFollowedByAWholeSearch(int secondsAfter) {
+        var second = join(2);
+        second.bytesPerSecond = 16_000;
+        write(first, 400_000);
+        cluster.run(Duration.ofSeconds(1));
+        first.stop(true);
+        cluster.run(Duration.ofSeconds(secondsAfter));
+
+        second.bytesPerSecond = 0;
+        first.outage(Duration.ofSeconds(3));
+
+        assertTrue(cluster.runUntil(() -> !first.up, Duration.ofSeconds(5)), "the node still waits");
+        assertEquals(1, second.replica.replica().set("orders").size());
+        assertEquals(0, first.remaining);
+    }
+
     @Test
     void jobWhoseSeedAnswersLate_losesNothing() {
         first.outage(Duration.ofSeconds(3));
