@@ -256,6 +256,62 @@ final class AutomaticCompactionTest {
         assertCompacted("map", eu, us);
     }
 
+    private void passOnTheIdentityOfTheShip(Replica newcomer) {
+        eu.counter("visits").increment();
+        ship.counter("visits").increment();
+        cluster.settle(eu, us, ship);
+        ship.succession().handOver(eu.id());
+        Talk.exchange(ship, eu);
+        assertTrue(eu.succession().passOn(newcomer.id()));
+    }
+
+    private void assertCompactsWith(Replica newcomer) {
+        removeBelowAWatermark();
+        cluster.settle(eu, us, newcomer);
+        assertCompacted("map", eu, us, newcomer);
+    }
+
+    @Test
+    void identityGivenToANewcomerThatHasWritten_isNotWaitedFor() {
+        Replica early = cluster.open("early");
+        early.counter("visits").increment();
+        passOnTheIdentityOfTheShip(early);
+
+        assertCompactsWith(early);
+    }
+
+    @Test
+    void identityGivenToANewcomerWithAStorage_isNotWaitedFor() {
+        Replica stored = cluster.open(cluster.builder("stored").storage(new InMemoryStorage()));
+        passOnTheIdentityOfTheShip(stored);
+
+        assertCompactsWith(stored);
+    }
+
+    @Test
+    void identityGivenToANewcomerThatHasAdoptedAnother_isNotWaitedFor() {
+        Replica heir = cluster.open("heir");
+        passOnTheIdentityOfTheShip(heir);
+        Replica job = cluster.open("job");
+        job.counter("visits").increment();
+        job.succession().handOver(heir.id());
+        Talk.exchange(job, heir);
+
+        assertCompactsWith(heir);
+    }
+
+    @Test
+    void identityGivenToANewcomerThatHasLeft_isNotWaitedFor() {
+        Replica job = cluster.open("job");
+        Replica heir = cluster.open("heir");
+        heir.counter("visits").increment();
+        passOnTheIdentityOfTheShip(job);
+        job.succession().leave(heir.id());
+        Talk.exchange(job, heir);
+
+        assertCompactsWith(heir);
+    }
+
     @Test
     void restoredBackup_revivesNothing_andLosesNoWrite() {
         InMemoryStorage disk = new InMemoryStorage();

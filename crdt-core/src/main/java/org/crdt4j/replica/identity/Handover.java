@@ -326,7 +326,6 @@ public final class Handover implements Upkeep {
         return true;
     }
 
-    /** Passes an identity on or adopts one, if that has become possible. */
     /* Most replicas never hand over, and a process may hold very many. */
     private HandoverNotes notes() {
         if (notes == null) {
@@ -335,6 +334,7 @@ public final class Handover implements Upkeep {
         return notes;
     }
 
+    /** Passes an identity on or adopts one, if that has become possible. */
     @Override
     public void afterMessage() {
         takeOver();
@@ -344,6 +344,32 @@ public final class Handover implements Upkeep {
                     .entrySet()
                     .removeIf(each -> passOnNow(each.getKey(), each.getValue()) || !isWithoutIdentity(each.getKey()));
         }
+    }
+
+    /**
+     * Marks the identities as waiting that were given to this replica, and that it cannot adopt. A newcomer adopts one without an event, so
+     * peers would take them for used, and compaction would wait for their reports.
+     */
+    @Override
+    public void beforeDigest() {
+        List<Turn> turns = handedOver.elements();
+        if (!turns.isEmpty()
+                && !canAdopt()
+                && turns.stream().anyMatch(turn -> !turn.waits() && mayBeMine(turn.owner) && isFree(turn, turns))) {
+            update(set -> putDown(set, turns));
+        }
+    }
+
+    private boolean canAdopt() {
+        return takesPart && state.identity().lastEvent() == 0;
+    }
+
+    /* Rules out the other running replicas in constant time: an owner that has ended has made an event or has left a note. */
+    private boolean mayBeMine(ReplicaId owner) {
+        return owner.equals(state.id())
+                || unused.contains(owner)
+                || state.received().max(owner) > 0
+                || notes().users().containsKey(owner);
     }
 
     /* without the element, nobody could tell which identity to retire when this replica is killed */
@@ -435,7 +461,7 @@ public final class Handover implements Upkeep {
 
     /* adopts an identity that was given to this replica, if it has not used its own yet */
     private void takeOver() {
-        if (!takesPart || state.identity().lastEvent() > 0) {
+        if (!canAdopt()) {
             return;
         }
         List<Turn> turns = handedOver.elements();
@@ -462,8 +488,7 @@ public final class Handover implements Upkeep {
     public boolean resume(ReplicaId identity, int life) {
         return replicaLock.changing(() -> {
             long last = state.received().contiguous(identity);
-            if (!takesPart
-                    || state.identity().lastEvent() > 0
+            if (!canAdopt()
                     || state.received().max(identity) > last
                     || state.received().isRetired(identity)
                     || !state.history().early().isEmpty()
@@ -500,8 +525,7 @@ public final class Handover implements Upkeep {
     }
 
     private boolean isExpecting() {
-        return takesPart
-                && state.identity().lastEvent() == 0
+        return canAdopt()
                 && handedOver.elements().stream()
                         .anyMatch(turn -> turn.waits() && !state.received().isRetired(turn.identity));
     }
