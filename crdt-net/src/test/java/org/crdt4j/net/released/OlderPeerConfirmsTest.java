@@ -32,7 +32,7 @@ final class OlderPeerConfirmsTest {
         older.start(directory, "older", List.of());
         try (Replica replica = Replica.builder("newer").open();
                 GossipNode node = GossipNode.builder(replica)
-                        .timers(NodeTimers.standard().withClose(TIMEOUT))
+                        .timers(NodeTimers.standard().withClose(TIMEOUT).withWrite(TIMEOUT))
                         .seeds(older.address())
                         .start()) {
             var orders = replica.<String>set("orders");
