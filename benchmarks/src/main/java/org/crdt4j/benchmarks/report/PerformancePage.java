@@ -28,6 +28,9 @@ public final class PerformancePage {
     private static final Pattern CELL = Pattern.compile("(\\w+)(?: ([A-Z]\\w*))?(?: (\\d+))?( /s)?");
     private static final MathContext PRECISION = new MathContext(2);
 
+    /* Plain code does less work, and KRYO is this library in the Kryo of an application. */
+    private static final List<String> NO_RIVALS = List.of(Comparison.FLOOR, "KRYO");
+
     /**
      * A figure that the page shows.
      *
@@ -98,9 +101,9 @@ public final class PerformancePage {
                 .orElse("not measured");
     }
 
-    /* Plain code does less work, so it is no rival. All counts on the page are rates. */
+    /* All counts on the page are rates. */
     private static boolean beatsOurs(Figure figure, Results results) {
-        return !figure.contender().equals(Comparison.FLOOR)
+        return !NO_RIVALS.contains(figure.contender())
                 && new Cell(figure.measure(), Comparison.OURS, figure.size(), false)
                         .in(results)
                         .filter(ours -> figure.unit() == Unit.COUNT

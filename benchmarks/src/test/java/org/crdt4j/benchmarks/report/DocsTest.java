@@ -67,6 +67,15 @@ class DocsTest {
     }
 
     @Test
+    void thisLibraryInKryo_isNotBold() {
+        SuiteResult result = SuiteResult.of(ReportTest.run("""
+                [{"measure": "cluster-bytes", "size": 0, "contender": "OURS", "bytes": 86},
+                 {"measure": "cluster-bytes", "size": 0, "contender": "KRYO", "bytes": 50}]
+                """));
+        assertEquals("50 B", new PerformancePage("{{CLUSTER_BYTES KRYO}}").render(result));
+    }
+
+    @Test
     void archive_findsTheResultOfASuiteAndJdk_butNoSmokeRun() {
         Run run = ReportTest.run(ReportTest.RAW);
         SuiteResult measured = SuiteResult.of(run);
