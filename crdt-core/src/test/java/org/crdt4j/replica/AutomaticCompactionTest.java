@@ -313,6 +313,17 @@ final class AutomaticCompactionTest {
     }
 
     @Test
+    void identityThatAReplicaHasAfterItsHandover_isNotWaitedFor() {
+        Replica next = cluster.open("next");
+        passOnTheIdentityOfTheShip(next);
+        eu.deltasSince(ship.version()).forEach(ship::receive);
+        cluster.advance(Duration.ofMinutes(10));
+        eu.receive(ship.compaction().report().orElseThrow());
+
+        assertCompactsWith(next);
+    }
+
+    @Test
     void restoredBackup_revivesNothing_andLosesNoWrite() {
         InMemoryStorage disk = new InMemoryStorage();
         Replica stored = cluster.open(cluster.builder("stored").storage(disk));

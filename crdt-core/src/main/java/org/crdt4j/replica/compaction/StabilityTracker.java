@@ -55,7 +55,6 @@ final class StabilityTracker {
     private final Deque<Message.Progress> waiting = new ArrayDeque<>(MAX_WAITING_REPORTS);
 
     private ReplicaId self;
-    private boolean hasHandedOver;
     private VersionVector counted = VersionVector.empty();
     private long countedAt;
 
@@ -92,7 +91,6 @@ final class StabilityTracker {
             ReplicaId former = self;
             self = state.id();
             left(former, now);
-            hasHandedOver = handedOver.apply(false).contains(former) && received.max(former) > 0;
         }
         joinWaiting();
         VersionVector version = received.shortVersion();
@@ -115,7 +113,8 @@ final class StabilityTracker {
 
     /* the identity that a replica takes when it hands its own over is not to be waited for */
     private Member own(long now) {
-        boolean isEnding = hasHandedOver && state.identity().lastEvent() == 0;
+        boolean isEnding =
+                state.identity().lastEvent() == 0 && handedOver.apply(false).contains(self);
         return new Member(self, counted, now, now, isEnding ? Presence.ENDED : Presence.PRESENT, true);
     }
 

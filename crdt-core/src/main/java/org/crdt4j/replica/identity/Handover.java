@@ -84,6 +84,9 @@ public final class Handover implements Upkeep {
     /* the last identity that a peer has passed on to this replica */
     private @Nullable ReplicaId inherited;
 
+    /* the identity that this replica took when it handed its own over */
+    private @Nullable ReplicaId afterEnd;
+
     /* the last event that its earlier users have made */
     private long inheritedAt;
 
@@ -219,6 +222,7 @@ public final class Handover implements Upkeep {
         });
         unused.remove(forwarded);
         goOnAs.accept(identities.get(), 0);
+        afterEnd = state.id();
         livesBefore = 0;
         name = null;
     }
@@ -281,6 +285,9 @@ public final class Handover implements Upkeep {
      */
     public Set<ReplicaId> ended(boolean includesGiven) {
         Set<ReplicaId> ended = new HashSet<>(notes().users().keySet());
+        if (afterEnd != null && state.received().max(afterEnd) == 0) {
+            ended.add(afterEnd);
+        }
         VersionVector clock = handedOver.clock();
         for (Turn turn : handedOver.elements()) {
             if ((turn.waits() || includesGiven)
@@ -346,12 +353,21 @@ public final class Handover implements Upkeep {
         }
     }
 
-    /**
+    @Override
+    public void beforeDigest() {
+        markUnused();
+    }
+
+    @Override
+    public void onTick() {
+        markUnused(); // a node without peers makes no digest
+    }
+
+    /*
      * Marks the identities as waiting that were given to this replica, and that it cannot adopt. A newcomer adopts one without an event, so
      * peers would take them for used, and compaction would wait for their reports.
      */
-    @Override
-    public void beforeDigest() {
+    private void markUnused() {
         List<Turn> turns = handedOver.elements();
         if (!turns.isEmpty()
                 && !canAdopt()
