@@ -264,9 +264,13 @@ public final class Membership {
             List<Rumour> lacking = beliefs.all();
             lacking.removeIf(rumour -> session.agreed.contains(rumour.replica()));
             session.agreed = new HashSet<>();
-            for (int start = 0; start < lacking.size(); start += Rumours.LIMIT) {
-                send(from, news(lacking.subList(start, Math.min(lacking.size(), start + Rumours.LIMIT))));
-            }
+            sendNews(from, lacking);
+        }
+    }
+
+    private void sendNews(ReplicaId to, List<Rumour> all) {
+        for (int start = 0; start < all.size(); start += Rumours.LIMIT) {
+            send(to, news(all.subList(start, Math.min(all.size(), start + Rumours.LIMIT))));
         }
     }
 
@@ -277,6 +281,20 @@ public final class Membership {
             start += Rumours.LIMIT;
         }
         send(to, new Rumours(Rumours.Purpose.TABLE, 0, all.subList(start, all.size())));
+    }
+
+    /** Tells each peer of the other peers. A node does so when it stops, since it may be the only one that knows a new member. */
+    public void introducePeers() {
+        List<Rumour> linked = others().stream()
+                .filter(belief -> sessions.contains(belief.replica()))
+                .toList();
+        for (ReplicaId peer : sessions.peers()) {
+            sendNews(
+                    peer,
+                    linked.stream()
+                            .filter(belief -> !belief.replica().equals(peer))
+                            .toList());
+        }
     }
 
     /**

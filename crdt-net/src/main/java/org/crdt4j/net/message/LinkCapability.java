@@ -18,7 +18,10 @@ public enum LinkCapability {
     STATUS(7),
 
     /** Reads and answers {@link LinkMessage.Receipt}. It has no parameter. */
-    RECEIPTS(8);
+    RECEIPTS(8),
+
+    /** Has begun to stop, and must not be given an identity. It has no parameter. */
+    STOPPING(9);
 
     /* never reused */
     final int code;

@@ -62,7 +62,7 @@ final class Departure {
     private final RandomGenerator random;
     private final long limit;
 
-    /** Members that may still count as alive, but have ended their link on purpose. */
+    /** Members that may still count as alive, but have ended their link on purpose; true for those that may restart from a storage. */
     private final Map<ReplicaId, Boolean> gone = new BoundedMap<>(REMEMBERED);
 
     /** Members at whose addresses no process listens. They have crashed, or are starting again. */
@@ -199,7 +199,7 @@ final class Departure {
 
     /** Notes that the link to a member was cut on purpose, so that it is of no use to wait for it. */
     void isCut(ReplicaId member) {
-        gone.put(member, true);
+        gone.put(member, false);
     }
 
     /** Notes that no process listens at the address of a member. Other peers may still reach it, for example behind NAT. */
@@ -211,9 +211,9 @@ final class Departure {
     }
 
     /** Notes that a member has said its farewell. */
-    void hasStopped(ReplicaId member) {
-        gone.put(member, true);
-        outOfReach.remove(member);
+    void hasStopped(Link link) {
+        gone.put(link.peerId(), link.hasStorage);
+        outOfReach.remove(link.peerId());
     }
 
     // --- the decision
@@ -246,8 +246,8 @@ final class Departure {
     }
 
     /* The round trip of a congested link can be of any length, so it counts only up to a bound. */
-    private boolean isInTime(Link link, long now) {
-        return now - startedAt < ANSWER_NANOS + Math.min(ANSWER_NANOS, 2 * members.roundTrip(link.peerId()));
+    private boolean isInTime(Link link, long since, long now) {
+        return now - since < ANSWER_NANOS + Math.min(ANSWER_NANOS, 2 * members.roundTrip(link.peerId()));
     }
 
     /* A peer that stops too may have named this node as its heir, with events that are still on their way. */
@@ -281,7 +281,7 @@ final class Departure {
         if (hasRoute) {
             untried = null;
         }
-        boolean expectsAnswer = links.stream().anyMatch(link -> isAwaited(link) && isInTime(link, now));
+        boolean expectsAnswer = links.stream().anyMatch(link -> isAwaited(link) && isInTime(link, startedAt, now));
         boolean isNeeded = expectsAnswer || links.stream().anyMatch(link -> dependsOnThisNode(link) || isStoring(link));
         if (kept < question && !isNeeded && now - startedAt >= ANSWER_NANOS && hasNothingNew(holdings)) {
             return Outcome.NOTHING_NEW;
@@ -297,7 +297,7 @@ final class Departure {
         if (mayAnyStay) {
             redial(now);
         }
-        if (links.stream().anyMatch(link -> isStoring(link) || mayTakeMore(link))) {
+        if (links.stream().anyMatch(link -> isStoring(link) || mayTakeMore(link) || mayFindRoute(link, now))) {
             return null;
         } else if (!isSearching && !mayAnyStay) {
             return Outcome.LAST;
@@ -332,6 +332,15 @@ final class Departure {
         return !hasAnswered(link) && mayTakeMore(link);
     }
 
+    /* A leaving peer has no route until its own peers have answered, and one of them may be too new for this node to know. */
+    private boolean mayFindRoute(Link link, long now) {
+        return link.receipts.isLeaving() && isInTime(link, searchUntil - SEARCH_NANOS, now) && hasNews();
+    }
+
+    private boolean hasNews() {
+        return holdings.needsHeir() || remaining(holdings.events()) > 0;
+    }
+
     /* A peer may be paused, or refuse only a part of a long answer. */
     private boolean mayTakeMore(Link link) {
         return !link.receipts.isLeaving()
@@ -345,7 +354,7 @@ final class Departure {
 
     /* A short outage looks like a crash. Only a node with a storage can afford to take a refused connection for a crash. */
     private Stream<ReplicaId> mayStay() {
-        boolean hasNews = holdings.needsHeir() || remaining(holdings.events()) > 0;
+        boolean hasNews = hasNews();
         return Stream.concat(
                 roster.links().stream()
                         .filter(link -> !link.receipts.isLeaving())
@@ -354,7 +363,17 @@ final class Departure {
                         .filter(member -> !holdings.hasStorage()
                                 || ((hasNews || member.state().isPresent()) && !vacant.containsKey(member.id())))
                         .map(MemberStatus::id)
-                        .filter(member -> !gone.containsKey(member)));
+                        .filter(this::mayAnswer));
+    }
+
+    /* A restart is worth waiting for only if changes would otherwise be lost. */
+    private boolean mayAnswer(ReplicaId member) {
+        Boolean mayRestart = gone.get(member);
+        return mayRestart == null || (mayRestart && wouldLose());
+    }
+
+    private boolean wouldLose() {
+        return !holdings.hasStorage() && remaining(holdings.events()) > 0;
     }
 
     /* The usual pauses after failed attempts can be longer than the whole search. */
@@ -364,7 +383,7 @@ final class Departure {
         }
         redialAt = now + REDIAL_NANOS;
         List<MemberStatus> missed = new ArrayList<>(members.withoutLink());
-        missed.removeIf(member -> gone.containsKey(member.id()));
+        missed.removeIf(member -> !mayAnswer(member.id()));
         members.searches(now);
         while (!missed.isEmpty() && seeds.underWay(now) < DIALS_AT_ONCE) {
             members.seekNow(missed.remove(random.nextInt(missed.size())), now);

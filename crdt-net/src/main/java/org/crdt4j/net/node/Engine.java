@@ -314,7 +314,7 @@ final class Engine {
             rejected(link, reject.reason(), now);
         } else if (message instanceof LinkMessage.Bye) {
             hangUp(link, now);
-            departure().hasStopped(link.peerId());
+            departure().hasStopped(link);
         } else if (message instanceof LinkMessage.Receipt receipt) {
             receipts().received(link, receipt);
             departure().review(now);
@@ -542,14 +542,18 @@ final class Engine {
 
     /** Leaves permanently, and notifies the peers. */
     void leaveForGood(long now) {
-        if (!closing) {
-            members().leave(now);
-        }
-        leave(now);
+        leave(true, now);
     }
 
     /** Sends what is queued and a farewell, but no more answers. The {@link Departure} comes before this. */
     void leave(long now) {
+        leave(false, now);
+    }
+
+    private void leave(boolean forGood, long now) {
+        if (!closing) {
+            members().leave(forGood, now);
+        }
         closing = true;
         receipts().close();
         for (Link link : List.copyOf(links)) {

@@ -293,11 +293,13 @@ public final class GossipNode implements AutoCloseable {
      *
      * <p>The node waits as long as a link leads to a node that stays, at most for {@link NodeTimers#close()}, and also if the thread is
      * interrupted. Without such a link it looks for one for 5 s, unless it knows that all other members are stopping or gone. If changes
-     * remain, the log and {@link #unconfirmedAtClose()} say how many. A second call only waits until that is known.
+     * would be lost, it also waits that long for a closed peer to restart from its storage. If changes remain, the log and {@link
+     * #unconfirmedAtClose()} say how many. A second call only waits until that is known.
      *
      * <p>Unless the node returns within seconds, the other members consider it dead, and dial it occasionally while they remember it. The
      * replica keeps its identity and its rights in bounded counters, so a process without a storage should end with {@link #leave()}.
-     * Only a replica that has adopted an identity with rights, and has changed no bounded counter since, passes that identity on.
+     * Only a replica that has adopted an identity with rights, and has changed no bounded counter since, passes that identity on. An
+     * identity that is still on its way to it stays with it.
      *
      * <p>A node with a storage does not wait for members whose ports are closed.
      */
@@ -335,6 +337,10 @@ public final class GossipNode implements AutoCloseable {
             driver.handOverChanges(forGood);
             handOver(forGood);
             driver.handOverChanges(forGood); // the identity, and what was written during the first wait
+            if (participant.canHandOver() && participant.needsHeir(forGood)) { // one has arrived meanwhile
+                handOver(forGood);
+                driver.handOverChanges(forGood);
+            }
         } finally {
             remaining.complete(driver.reportRemaining());
             recorder.stop();

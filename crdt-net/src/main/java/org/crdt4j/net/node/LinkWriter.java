@@ -119,6 +119,9 @@ final class LinkWriter {
         own.put(LinkCapability.PACKED_PUSHES, new byte[0]);
         own.put(LinkCapability.PACKED_TAGS, new byte[0]);
         own.put(LinkCapability.RECEIPTS, new byte[0]);
+        if (driver.stepFor((engine, now) -> engine.receipts().distance() > 0)) {
+            own.put(LinkCapability.STOPPING, new byte[0]);
+        }
         var status = new StatusFormat.Announced(
                 driver.readiness().stage(), driver.participant().isEphemeral());
         own.put(LinkCapability.STATUS, status.toBytes());

@@ -226,9 +226,12 @@ final class Members {
         outputs.tell(listener -> listener.rejected(reason, link.remote.toString()));
     }
 
-    /** Notifies all peers that this node leaves permanently. */
-    void leave(long now) {
-        membership.leave(now);
+    /** Sends the last news of a node that stops: who its peers are, and whether it leaves permanently. */
+    void leave(boolean forGood, long now) {
+        membership.introducePeers();
+        if (forGood) {
+            membership.leave(now);
+        }
         settle(now);
     }
 

@@ -121,8 +121,16 @@ final class Peers {
         departure.linked(peer.replica());
         if (OlderNodes.isOlder(peer)) {
             receipts.announced(link, false);
+            offerIdentity(link);
         }
         outputs.deadlineMoved();
+    }
+
+    /** Lets a peer have an unused identity. It had the link before it began to stop, so it will name an heir if it leaves. */
+    void offerIdentity(Link link) {
+        if (link.phase == Link.Phase.OPEN && !link.receipts.isLeaving()) {
+            outputs.tell(Successions.joins(link.peerId(), link.receipts.older == null));
+        }
     }
 
     /** Notes what a peer has announced about itself, and tells it what this node knows. */

@@ -148,9 +148,6 @@ final class Receipts {
         }
         link.receipts.isReady = true;
         link.receipts.older = readsReceipts ? null : new DigestReceipts();
-        if (readsReceipts && link.phase == Link.Phase.OPEN) {
-            outputs.tell(Successions.isCurrent(link.peerId()));
-        }
         if (isWaiting()) {
             ask(link);
         }

@@ -17,18 +17,15 @@ final class Successions implements NodeListener {
         this.replica = replica;
     }
 
-    /*
-     * Only for linked peers, not for members reported by others: such a report may be late, and an identity given to a member that has left
-     * would be lost.
+    /**
+     * Returns the event that a linked peer may need an identity. An identity that is given to a node that has left would be lost, so the
+     * report of another member is not enough, and neither is a handshake that only this end has completed.
+     *
+     * @param isCurrent whether it runs 0.6.0 or later, and so can take any identity
      */
-    @Override
-    public void linked(ReplicaId peer, String name) {
-        passOn(() -> replica.succession().passOnToAnyRelease(peer));
-    }
-
-    /** Returns the event that a peer runs 0.6.0 or later, and so can take any identity. */
-    static Consumer<NodeListener> isCurrent(ReplicaId peer) {
-        return event(succession -> passOn(() -> succession.passOn(peer)));
+    static Consumer<NodeListener> joins(ReplicaId peer, boolean isCurrent) {
+        return event(succession ->
+                passOn(isCurrent ? () -> succession.passOn(peer) : () -> succession.passOnToAnyRelease(peer)));
     }
 
     /** Returns the event that a peer has begun to stop, and so needs no identity. */

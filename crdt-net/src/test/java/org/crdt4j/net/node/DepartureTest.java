@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
@@ -16,13 +17,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long a node that stops waits during outages and on congested links, on virtual time. */
 final class DepartureTest {
-    private final SimulatedCluster<Participant.Real> cluster = new SimulatedCluster<>(
-            1,
-            port -> new Participant.Real(Replica.builder("pod")
-                    .id(ReplicaId.of(port))
-                    .random(new Random(port))
-                    .open()));
+    private static final int WITH_STORAGE = 9;
+
+    private final SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1));
+    private final SimulatedCluster<Participant.Real> cluster = new SimulatedCluster<>(1, this::open);
     private final SimulatedNode<Participant.Real> first = join(1);
+
+    private Participant.Real open(int port) {
+        var builder = Replica.builder("pod").id(ReplicaId.of(port)).random(new Random(port));
+        return new Participant.Real((port == WITH_STORAGE ? builder.storage(disk) : builder).open());
+    }
+
+    private SimulatedNode<Participant.Real> startUntilLinked(int port, int seed) {
+        var node = cluster.add(port, seed);
+        assertTrue(cluster.runUntil(() -> node.engine.members().present().size() > 1, Duration.ofSeconds(5)));
+        return node;
+    }
 
     private SimulatedNode<Participant.Real> join(int port) {
         var node = cluster.add(port, 1);
@@ -68,6 +78,59 @@ final class DepartureTest {
         assertTrue(cluster.runUntil(() -> !first.up, Duration.ofSeconds(5)), "the node still waits");
         assertEquals(1, second.replica.replica().set("orders").size());
         assertEquals(0, first.remaining);
+    }
+
+    @Test
+    void onlyPeerThatRestartsFromItsStorage_isWaitedFor() {
+        var stored = join(WITH_STORAGE);
+        stopWithin(1, stored, false);
+        stored.replica.replica().close();
+        write(first, 10);
+        first.stop(true);
+        cluster.run(Duration.ofSeconds(3));
+
+        var restarted = cluster.add(WITH_STORAGE);
+
+        assertTrue(cluster.runUntil(() -> !first.up, Duration.ofSeconds(2)), "the node still waits");
+        assertEquals(1, restarted.replica.replica().set("orders").size());
+    }
+
+    @Test
+    void stoppedPeerThatHasStoredEverything_isNotWaitedFor() {
+        write(first, 10);
+        stopWithin(1, join(WITH_STORAGE), false);
+
+        stopWithin(1, first, true);
+
+        assertEquals(0, first.remaining);
+    }
+
+    @Test
+    void newcomerThatOnlyALeavingPeerKnows_getsTheLastWrites() {
+        var second = join(2);
+        var newcomer = startUntilLinked(3, 2);
+        newcomer.bytesPerSecond = 1_000;
+        write(first, 10);
+        second.stop(true);
+
+        stopWithin(5, first, true);
+
+        assertEquals(0, first.remaining);
+        assertEquals(1, newcomer.replica.replica().set("orders").size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newcomerWhoseSeedHasJustStopped_getsTheLastWritesOfAnother(boolean forGood) {
+        var second = join(2);
+        var newcomer = startUntilLinked(3, 1);
+        first.sayFarewell(forGood);
+        cluster.run(Duration.ofMillis(50));
+        write(second, 10);
+
+        stopWithin(2, second, true);
+
+        assertEquals(1, newcomer.replica.replica().set("orders").size());
     }
 
     @Test

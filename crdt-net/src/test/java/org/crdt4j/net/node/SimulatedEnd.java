@@ -34,6 +34,9 @@ final class SimulatedEnd<P extends Participant> {
 
     boolean closed;
 
+    /** Whether the next message stands for the capabilities of a peer that was not stopping. */
+    boolean isIdentityDue;
+
     SimulatedEnd(SimulatedNode<P> node, Link link) {
         this.node = node;
         this.link = link;

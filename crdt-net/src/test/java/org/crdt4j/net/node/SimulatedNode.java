@@ -16,6 +16,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkMessage;
@@ -59,6 +60,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     private final Deque<Runnable> stopping = new ArrayDeque<>();
 
     private boolean isBetweenSteps;
+    private boolean hasHandedOverIdentity;
 
     /** How many changes it has reported as not handed over. */
     long remaining;
@@ -79,7 +81,8 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 cluster.limits,
                 Duration.ofHours(1),
                 Joining.STANDARD);
-        Identity identity = new Identity("sim", replica.id(), replica.name(), cluster.random.nextLong());
+        Identity identity =
+                new Identity("sim", replica.id(), replica.name(), OlderNodes.nonce(cluster.random.nextLong()));
         engine = new Engine(identity, config, cluster.random.split(), new Counters(), cluster.now);
         replica.onPush(body -> step(engine -> engine.push(body, cluster.now)));
         cluster.schedule(cluster.now, this::tick);
@@ -105,17 +108,26 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
 
     /** Stops in order, with the steps of {@link GossipNode#leave} or {@link GossipNode#close}. */
     void stop(boolean forGood) {
+        stopping.add(() -> handOverIdentities(forGood));
         stopping.add(() -> {
-            if (replica instanceof Participant.Real real) {
-                Successions.handOver(
-                        real.replica(), engine.departure().chooseHeirs(replica.holdings(forGood)), forGood);
+            if (replica.needsHeir(forGood)) {
+                handOverIdentities(forGood);
+            } else {
+                stopping.remove().run();
             }
-            handOverChanges(forGood);
         });
         stopping.add(() -> {
             remaining = engine.departure().remaining(replica.events());
             sayFarewell(forGood);
         });
+        handOverChanges(forGood);
+    }
+
+    private void handOverIdentities(boolean forGood) {
+        if (replica instanceof Participant.Real real) {
+            hasHandedOverIdentity = true;
+            Successions.handOver(real.replica(), engine.departure().chooseHeirs(replica.holdings(forGood)), forGood);
+        }
         handOverChanges(forGood);
     }
 
@@ -246,6 +258,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             replica.tick();
             send(end, Data.Kind.DIGEST, replica.digest());
             replica.reportFor(Objects.requireNonNull(end.link.peer).replica(), false)
+                    .filter(report -> !hasHandedOverIdentity)
                     .ifPresent(report -> send(end, Data.Kind.DIGEST, report));
         } else if (next instanceof Outgoing.Receipt) {
             Receipt receipt =
@@ -311,6 +324,10 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 if (end.link.established && !wasEstablished && end.other != null) { // in place of the capabilities
                     end.link.hasStorage = !end.other.node.replica.isEphemeral();
                     engine.receipts().announced(end.link, true);
+                    end.other.isIdentityDue = engine.receipts().distance() == 0;
+                } else if (end.isIdentityDue && wasEstablished) {
+                    end.isIdentityDue = false;
+                    engine.peers().offerIdentity(end.link);
                 }
             } catch (RefusedException e) {
                 refusal[0] = e;

@@ -18,13 +18,14 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 
 /**
- * A random deployment in which nodes write and stop in order, and never return. Most have no storage. It checks four laws:
+ * A random deployment in which nodes write and stop in order, and never return. Most have no storage. It checks five laws:
  *
  * <ul>
  *   <li>If one reachable node stays, every change that any node had when it stopped is there afterwards.
  *   <li>When a write is confirmed by some peers, so many other nodes have it.
  *   <li>When a node has caught up with some peers, it has all that so many other nodes had at the call.
  *   <li>The rights of a bounded counter stay usable, and none is used twice; see {@link Seats}.
+ *   <li>Compaction waits for no node that has left.
  * </ul>
  */
 final class StopSchedule {
@@ -42,6 +43,8 @@ final class StopSchedule {
         CHAIN,
         /** Nodes start and stop within a few round trips of each other, so an heir often stops while it is being named. */
         CHURN,
+        /** Nodes leave right after their start, or right after the start of the only node that stays. */
+        SHORT_LIVES,
         /** All nodes stop at once, and one of them has a storage. */
         WHOLE_CLUSTER
     }
@@ -63,11 +66,14 @@ final class StopSchedule {
 
     private long counted;
 
+    /** The wall clock at the start, plus the time that it has skipped. */
+    private Instant epoch = Instant.ofEpochMilli(1_700_000_000_000L);
+
     private StopSchedule(long seed, Deployment deployment, boolean handsOver) {
         random = new SplittableRandom(seed);
         this.deployment = deployment;
         this.handsOver = handsOver;
-        allLeave = random.nextBoolean();
+        allLeave = random.nextBoolean() || deployment == Deployment.SHORT_LIVES;
         cluster = new SimulatedCluster<>(random.nextLong(), this::open);
         if (random.nextBoolean()) {
             cluster.limits = cluster.limits.withQueues(1 + random.nextInt(4), 1 << 10);
@@ -93,7 +99,7 @@ final class StopSchedule {
     private Participant.Real open(int port) {
         ReplicaBuilder builder = Replica.builder("pod-" + port)
                 .id(ReplicaId.of(port))
-                .time(() -> Instant.ofEpochMilli(1_700_000_000_000L + cluster.now / 1_000_000))
+                .time(() -> epoch.plusMillis(cluster.now / 1_000_000))
                 .ticker(() -> cluster.now)
                 .random(random.split());
         if ((!allLeave && random.nextInt(6) == 0) || (deployment == Deployment.WHOLE_CLUSTER && port == 1)) {
@@ -117,6 +123,7 @@ final class StopSchedule {
             case ROLLING_UPDATE -> List.copyOf(running).forEach(this::replace);
             case SCALE_DOWN, ABOVE_THE_MESH -> stopAllBut(1 + random.nextInt(2), random.nextBoolean() ? 1 : 100);
             case CHURN -> churn();
+            case SHORT_LIVES -> shortLives();
             case CHAIN -> stopAllBut(1, 1);
             case WHOLE_CLUSTER -> stopAllBut(0, 1);
         }
@@ -137,7 +144,21 @@ final class StopSchedule {
         if (!running.isEmpty()) {
             cluster.run(Duration.ofSeconds(30));
             seats.check(running.stream().map(node -> node.replica.replica()).toList(), returning);
+            if (allLeave) {
+                checkCompaction();
+            }
         }
+    }
+
+    private void checkCompaction() {
+        put(running.get(0).replica.replica(), 10);
+        for (int step = 0; step < 12; step++) {
+            cluster.run(Duration.ofSeconds(10));
+            running.forEach(node -> node.replica.tick());
+            epoch = epoch.plus(Duration.ofMinutes(10));
+        }
+        running.forEach(node -> assertEquals(
+                Set.of(), node.replica.replica().compaction().waitsFor().keySet(), "compaction waits"));
     }
 
     private void start() {
@@ -248,9 +269,13 @@ final class StopSchedule {
 
     // --- the operator
 
-    private void replace(SimulatedNode<Participant.Real> old) {
+    private void addWithAllAsSeeds() {
         int[] seeds = running.stream().mapToInt(node -> node.address.port()).toArray();
         running.add(passingOn(cluster.add(cluster.nodes().size() + 1, seeds)));
+    }
+
+    private void replace(SimulatedNode<Participant.Real> old) {
+        addWithAllAsSeeds();
         cluster.run(Duration.ofMillis(random.nextInt(1000)));
         write(any());
         if (random.nextInt(3) == 0) { // the outage may be long enough for all peers to count as dead
@@ -278,6 +303,28 @@ final class StopSchedule {
         }
         running.add(stays);
         awaitStops();
+    }
+
+    private void shortLives() {
+        stopAllBut(2, 100);
+        for (int job = 0; job < 6; job++) {
+            var newcomer = passingOn(
+                    cluster.add(cluster.nodes().size() + 1, any().address.port()));
+            if (random.nextInt(3) == 0) {
+                write(newcomer);
+            }
+            if (random.nextInt(3) == 0) {
+                cluster.run(cluster.farthest.multipliedBy(random.nextInt(8)));
+                stop(newcomer);
+            } else {
+                assertTrue(cluster.runUntil(newcomer.engine.peers().readiness()::hasData, SETTLED));
+                int stops = List.of(running.size(), 1, 0).get(random.nextInt(3));
+                IntStream.range(0, stops).forEach(each -> stop(any()));
+                running.add(newcomer);
+            }
+            awaitStops();
+        }
+        addWithAllAsSeeds(); // a cluster needs a seed that runs, and all earlier ones may have left
     }
 
     private void stopAllBut(int staying, int longestPauseMillis) {
