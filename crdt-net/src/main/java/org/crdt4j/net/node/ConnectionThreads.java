@@ -194,13 +194,13 @@ final class ConnectionThreads {
         link.capabilities = Set.copyOf(capabilities.keySet());
         boolean readsReceipts = capabilities.containsKey(LinkCapability.RECEIPTS);
         driver.step((engine, now) -> engine.receipts().announced(link, readsReceipts));
-        if (!capabilities.containsKey(LinkCapability.STOPPING)) {
-            driver.step((engine, now) -> engine.peers().offerIdentity(link));
-        }
         byte[] status = capabilities.get(LinkCapability.STATUS);
         if (status != null) {
             StatusFormat.Announced announced = StatusFormat.Announced.of(status);
             driver.step((engine, now) -> engine.peers().announced(link, announced, now));
+        }
+        if (!capabilities.containsKey(LinkCapability.STOPPING)) {
+            driver.step((engine, now) -> engine.peers().offerIdentity(link));
         }
         byte[] ofReplica = capabilities.get(LinkCapability.REPLICA);
         if (ofReplica == null) {

@@ -126,9 +126,9 @@ final class Peers {
         outputs.deadlineMoved();
     }
 
-    /** Lets a peer have an unused identity. It had the link before it began to stop, so it will name an heir if it leaves. */
+    /** Lets a peer have an unused identity, if it can adopt one. It had the link before it began to stop, so it will name an heir. */
     void offerIdentity(Link link) {
-        if (link.phase == Link.Phase.OPEN && !link.receipts.isLeaving()) {
+        if (link.phase == Link.Phase.OPEN && !link.hasStorage && !link.receipts.isLeaving()) {
             outputs.tell(Successions.joins(link.peerId(), link.receipts.older == null));
         }
     }

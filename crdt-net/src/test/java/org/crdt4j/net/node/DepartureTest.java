@@ -196,6 +196,19 @@ final class DepartureTest {
     }
 
     @Test
+    void newcomerWithAStorage_leavesTheUnusedIdentityToOneWithout() {
+        first.listeners.add(new Successions(first.replica.replica()));
+        write(first, 10);
+        var second = join(2);
+        write(second, 10);
+        stopWithin(1, second, true);
+
+        join(WITH_STORAGE);
+
+        assertEquals(ReplicaId.of(2), join(3).replica.id());
+    }
+
+    @Test
     void heirThatCloses_passesOnTheRightsThatItHasNotUsed() throws InterruptedException {
         var heir = join(2);
         var stays = join(3);
