@@ -43,7 +43,7 @@ final class StopSchedule {
         CHAIN,
         /** Nodes start and stop within a few round trips of each other, so an heir often stops while it is being named. */
         CHURN,
-        /** Nodes leave right after their start, or right after the start of the only node that stays. */
+        /** Nodes stop right after their start, or right after the start of the only node that stays. */
         SHORT_LIVES,
         /** All nodes stop at once, and one of them has a storage. */
         WHOLE_CLUSTER
@@ -73,7 +73,7 @@ final class StopSchedule {
         random = new SplittableRandom(seed);
         this.deployment = deployment;
         this.handsOver = handsOver;
-        allLeave = random.nextBoolean() || deployment == Deployment.SHORT_LIVES;
+        allLeave = random.nextBoolean();
         cluster = new SimulatedCluster<>(random.nextLong(), this::open);
         if (random.nextBoolean()) {
             cluster.limits = cluster.limits.withQueues(1 + random.nextInt(4), 1 << 10);
@@ -143,10 +143,10 @@ final class StopSchedule {
                         assertTrue(running.isEmpty() || node.remaining == 0, node.address + " has reported a loss"));
         if (!running.isEmpty()) {
             cluster.run(Duration.ofSeconds(30));
-            seats.check(running.stream().map(node -> node.replica.replica()).toList(), returning);
             if (allLeave) {
-                checkCompaction();
+                checkCompaction(); // first, since a sale marks the identity whose rights it takes
             }
+            seats.check(running.stream().map(node -> node.replica.replica()).toList(), returning);
         }
     }
 
@@ -341,7 +341,9 @@ final class StopSchedule {
             write(node);
         }
         boolean forGood = allLeave || random.nextBoolean();
-        if ((!forGood && seats.wereChangedBy(node.replica.replica())) || !node.replica.isEphemeral()) {
+        // After close(), a replica keeps the rights that it has used, and those that were on their way to it.
+        boolean keepsRights = seats.wereChangedBy(node.replica.replica()) || deployment == Deployment.SHORT_LIVES;
+        if ((!forGood && keepsRights) || !node.replica.isEphemeral()) {
             returning.add(node.replica.replica());
         }
         if (handsOver) {
