@@ -289,6 +289,26 @@ final class AutomaticCompactionTest {
     }
 
     @Test
+    void identityGivenToANewcomerWhosePeersHaveLeft_isNotWaitedFor() {
+        Replica early = cluster.open("early");
+        early.counter("visits").increment();
+        passOnTheIdentityOfTheShip(early);
+        for (Replica peer : List.of(eu, us)) {
+            peer.succession().leave(early.id());
+            peer.deltasSince(early.version()).forEach(early::receive);
+        }
+        churn(early, "map");
+        early.compaction().watermark("map", cluster.now().plusMillis(1));
+
+        for (int tick = 0; tick < 12; tick++) {
+            cluster.advance(Duration.ofMinutes(10));
+            early.tick();
+        }
+
+        assertCompacted("map", early);
+    }
+
+    @Test
     void identityGivenToANewcomerThatHasAdoptedAnother_isNotWaitedFor() {
         Replica heir = cluster.open("heir");
         passOnTheIdentityOfTheShip(heir);

@@ -316,7 +316,8 @@ public final class GossipNode implements AutoCloseable {
     /**
      * Returns how many changes the node could not hand over when it stopped: neither a node that stays nor a peer with a storage was known
      * to have them. They are still in the replica, which can {@linkplain Replica#exportTo export} them. An update counts once for each
-     * element that it adds, and the replica makes a few changes of its own.
+     * element that it adds, and the replica makes a few changes of its own. Changes that other threads make after the call of {@link
+     * #close()} or {@link #leave()} may be neither handed over nor counted.
      *
      * @return the number; 0 if everything was handed over
      * @throws IllegalStateException if neither {@link #close()} nor {@link #leave()} was called
@@ -335,11 +336,9 @@ public final class GossipNode implements AutoCloseable {
         }
         try {
             driver.handOverChanges(forGood);
-            handOver(forGood);
-            driver.handOverChanges(forGood); // the identity, and what was written during the first wait
-            if (participant.canHandOver() && participant.needsHeir(forGood)) { // one has arrived meanwhile
+            for (int handovers = 0; Successions.isHandoverDue(participant, handovers, forGood); handovers++) {
                 handOver(forGood);
-                driver.handOverChanges(forGood);
+                driver.handOverChanges(forGood); // the identities, and what was written during the last wait
             }
         } finally {
             remaining.complete(driver.reportRemaining());

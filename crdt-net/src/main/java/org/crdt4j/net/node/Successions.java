@@ -62,6 +62,16 @@ final class Successions implements NodeListener {
     }
 
     /**
+     * Returns whether a node that stops hands identities over after a wait for its peers. It does so after its first wait, and once more if
+     * an identity has arrived during the second.
+     *
+     * @param earlier how often it has done so
+     */
+    static boolean isHandoverDue(Participant replica, int earlier, boolean forGood) {
+        return earlier == 0 || (earlier == 1 && replica.canHandOver() && replica.needsHeir(forGood));
+    }
+
+    /**
      * Hands the unused identities of a replica that stops over, and its own one too if it leaves permanently. The heir is the first
      * candidate that has not handed over to this replica.
      */

@@ -209,6 +209,23 @@ final class DepartureTest {
     }
 
     @Test
+    void identityThatArrivesAfterTheFirstHandover_isPassedOnToo() throws InterruptedException {
+        var stays = join(2);
+        write(first, 10);
+        Replica job = open(3).replica();
+        job.boundedCounter("seats").increment(10);
+        job.succession().handOver(first.replica.id());
+        first.stop(false);
+        assertTrue(cluster.runUntil(() -> first.hasHandedOverIdentity, Duration.ofSeconds(1)));
+
+        Replica closing = first.replica.replica();
+        job.deltasSince(closing.version()).forEach(closing::receive);
+
+        assertTrue(cluster.runUntil(() -> !first.up, Duration.ofSeconds(2)), "the node still waits");
+        assertTrue(stays.replica.replica().boundedCounter("seats").requestRights(10, Duration.ZERO));
+    }
+
+    @Test
     void heirThatCloses_passesOnTheRightsThatItHasNotUsed() throws InterruptedException {
         var heir = join(2);
         var stays = join(3);

@@ -82,6 +82,16 @@ final class RawPeer implements AutoCloseable {
         return message;
     }
 
+    /** Returns the next message of a type, and skips all others; fails at the end of the connection. */
+    <M extends LinkMessage> M await(Class<M> type) throws IOException, RefusedException {
+        LinkMessage message = receiveOrEnd();
+        while (!type.isInstance(message)) {
+            assertNotNull(message, "the node has closed the connection");
+            message = receiveOrEnd();
+        }
+        return type.cast(message);
+    }
+
     private @Nullable LinkMessage receiveOrEnd() throws IOException, RefusedException {
         authenticate(identity(66));
         LinkMessage message = decoder.next();

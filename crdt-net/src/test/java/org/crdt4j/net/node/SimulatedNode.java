@@ -2,9 +2,7 @@
 package org.crdt4j.net.node;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,11 +54,10 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
 
     private long tickAt = Long.MAX_VALUE;
 
-    /** The steps of an orderly stop that are still to come. Each follows the end of a {@link Departure}. */
-    private final Deque<Runnable> stopping = new ArrayDeque<>();
+    /** The step of an orderly stop that follows the end of the present {@link Departure}. */
+    private Runnable afterWait;
 
-    private boolean isBetweenSteps;
-    private boolean hasHandedOverIdentity;
+    boolean hasHandedOverIdentity;
 
     /** How many changes it has reported as not handed over. */
     long remaining;
@@ -108,19 +105,20 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
 
     /** Stops in order, with the steps of {@link GossipNode#leave} or {@link GossipNode#close}. */
     void stop(boolean forGood) {
-        stopping.add(() -> handOverIdentities(forGood));
-        stopping.add(() -> {
-            if (replica.needsHeir(forGood)) {
+        handOverChanges(0, forGood);
+    }
+
+    private void handOverChanges(int handovers, boolean forGood) {
+        afterWait = () -> {
+            if (Successions.isHandoverDue(replica, handovers, forGood)) {
                 handOverIdentities(forGood);
+                handOverChanges(handovers + 1, forGood);
             } else {
-                stopping.remove().run();
+                remaining = engine.departure().remaining(replica.events());
+                sayFarewell(forGood);
             }
-        });
-        stopping.add(() -> {
-            remaining = engine.departure().remaining(replica.events());
-            sayFarewell(forGood);
-        });
-        handOverChanges(forGood);
+        };
+        step(engine -> engine.departure().begin(replica.holdings(forGood), cluster.now));
     }
 
     private void handOverIdentities(boolean forGood) {
@@ -128,12 +126,6 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             hasHandedOverIdentity = true;
             Successions.handOver(real.replica(), engine.departure().chooseHeirs(replica.holdings(forGood)), forGood);
         }
-        handOverChanges(forGood);
-    }
-
-    private void handOverChanges(boolean forGood) {
-        isBetweenSteps = false;
-        step(engine -> engine.departure().begin(replica.holdings(forGood), cluster.now));
     }
 
     /** Takes only the last step of an orderly stop. */
@@ -156,9 +148,9 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         step.accept(engine);
         long deadline = engine.outputs().takeDeadline();
         engine.outputs().take().forEach(this::perform);
-        if (!stopping.isEmpty() && !isBetweenSteps && engine.departure().outcome() != null) {
-            isBetweenSteps = true;
-            cluster.schedule(cluster.now, stopping.remove());
+        if (afterWait != null && engine.departure().outcome() != null) {
+            cluster.schedule(cluster.now, afterWait);
+            afterWait = null;
         }
         long planned = tickAt;
         if (deadline < planned) {
