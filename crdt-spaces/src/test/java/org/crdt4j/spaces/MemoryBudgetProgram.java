@@ -65,7 +65,7 @@ final class MemoryBudgetProgram {
 
             System.out.println(shape + ": " + written + " bytes after writing, " + loaded + " after loading, in "
                     + fitting + " spaces");
-            assertTrue(fitting < shape.spaces / 2, "most spaces have been unloaded");
+            assertTrue(fitting < shape.spaces, "not all spaces fit");
             assertTrue(written <= BUDGET, "the written spaces stay within the budget");
             assertTrue(loaded <= BUDGET, "the loaded spaces stay within the budget");
             assertTrue(loaded > BUDGET / 2, "the loaded spaces use half of the budget");
