@@ -267,13 +267,15 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     }
 
     /**
-     * Reclaims the rights of an identity that was handed over to this replica. The delta is the whole state, because a peer that still lacks
-     * an increment of that identity would otherwise see an overdraft.
+     * Transfers the rights of an unused identity to this replica, which must own that identity. It is no reclaim, because a successor uses the
+     * identity again: each of its decrements that overtook a transfer would then look like an overdraft. The delta is the whole state, so
+     * that the successor also gets the transfers that this one relies on.
      */
     @InternalApi
     public Rights inherit(ReplicaId unused) {
         long amount = Exact.toLong(Reclaims.usable(state(), unused));
-        return amount == 0 ? Rights.none() : commit(state().join(Reclaims.take(state(), unused, replica, amount)));
+        long total = Math.addExact(state().givenBy(unused, replica), amount);
+        return amount == 0 ? Rights.none() : commit(state().join(Rights.given(unused, replica, total)));
     }
 
     private static void checkAmount(long amount) {

@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class Rights implements Delta<Rights>, RunningTotals<Rights>, Serializable {
 
     /* given = R[from][to]: the total that `from` has transferred to `to`; if both are the same, the total that it has created by
-     * increments. used = U[i]: the total decrements of i. Only `from` raises R[from][..] and U[from], except in Reclaims. No number is 0. */
+     * increments. used = U[i]: the total decrements of i. Only the owner of the identity `from` raises R[from][..] and U[from], except in
+     * Reclaims. No number is 0. */
 
     private static final Rights NONE = new Rights(SortedTree.empty(), SortedTree.empty(), null);
 

@@ -78,6 +78,44 @@ class RightsAfterLeavingTest {
     }
 
     @Test
+    void saleOfASuccessorThatOvertakesATransfer_isNoOverdraft() throws InterruptedException {
+        Replica old = withSeats(5);
+        ReplicaId identity = old.id();
+        Replica keeper = withSeats(1);
+        Replica next = replica();
+        old.succession().leave(keeper.id());
+        Talk.exchange(old, keeper);
+        assertTrue(keeper.boundedCounter("seats").requestRights(6, Duration.ZERO));
+        assertTrue(keeper.succession().passOn(next.id()));
+        Talk.exchange(keeper, next);
+        assertEquals(identity, next.id());
+        Replica giver = withSeats(3);
+        giver.boundedCounter("seats").transfer(3, identity);
+        Talk.exchange(giver, next);
+
+        keeper.receive(Talk.push(next, seller -> seller.boundedCounter("seats").decrement(3)));
+
+        assertEquals(Map.of(), keeper.boundedCounter("seats").overdrafts());
+        assertEquals(6, sellAll(keeper));
+    }
+
+    @Test
+    void rightsThatAreReclaimedDuringALoan_areSoldOnce() throws InterruptedException {
+        Replica old = withSeats(5);
+        ReplicaId identity = old.id();
+        Replica keeper = withSeats(1);
+        Replica operator = withSeats(1);
+        old.succession().leave(keeper.id());
+        Talk.among(old, keeper, operator);
+
+        assertTrue(keeper.boundedCounter("seats").requestRights(6, Duration.ZERO));
+        operator.reclaimRights(identity);
+        Talk.exchange(keeper, operator);
+
+        assertEquals(7, sellAll(keeper) + sellAll(operator));
+    }
+
+    @Test
     void successorThatLacksALoan_waitsForIt() throws InterruptedException {
         Replica old = withSeats(5);
         ReplicaId identity = old.id();
@@ -151,7 +189,9 @@ class RightsAfterLeavingTest {
         void play() throws InterruptedException {
             start();
             for (int step = 0; step < 80; step++) {
-                step(any(running));
+                Pod pod = any(running);
+                step(pod);
+                assertEquals(Map.of(), pod.replica.boundedCounter("seats").overdrafts(), seed);
             }
             Replica first = running.get(0).replica;
             all.stream().filter(pod -> pod.replica != first).forEach(pod -> Talk.exchange(pod.replica, first));
@@ -167,7 +207,7 @@ class RightsAfterLeavingTest {
 
         private void step(Pod pod) throws InterruptedException {
             Pod other = any(running);
-            switch (random.nextInt(11)) {
+            switch (random.nextInt(12)) {
                 case 0, 1 -> start();
                 case 2 -> {
                     pod.replica.boundedCounter("seats").increment(2);
@@ -183,11 +223,33 @@ class RightsAfterLeavingTest {
                 case 6 ->
                     pod.replica.succession().passOn(any(all.subList(Math.max(0, all.size() - 4), all.size())).name);
                 case 7 -> any(all).replica.deltasSince(pod.replica.version()).forEach(pod.replica::receive);
-                case 8 -> pod.replica.succession().disconnect(other.name);
+                case 8 -> reconnect(pod, other);
+                case 9 -> sellThrough(pod.replica, other.replica);
                 default ->
                     List.copyOf(pushes).stream()
                             .filter(push -> random.nextInt(5) > 0)
                             .forEach(pod.replica::receive);
+            }
+        }
+
+        /* If the replica gives its identity away, its next node introduces it under the new one. */
+        private void reconnect(Pod pod, Pod heir) {
+            ReplicaId before = pod.replica.id();
+            pod.replica.succession().disconnect(heir.name);
+            if (!pod.replica.id().equals(before)) {
+                running.set(running.indexOf(pod), new Pod(pod.replica, pod.replica.id()));
+            }
+        }
+
+        /* A replica that has requested rights has made an event, and so adopts no other identity. */
+        private void sellThrough(Replica giver, Replica seller) throws InterruptedException {
+            if (giver != seller) {
+                seller.counter("requests").increment();
+                var seats = giver.boundedCounter("seats");
+                seats.increment(2);
+                seats.transfer(seats.ownRights().longValueExact(), seller.id());
+                giver.deltasSince(seller.version()).forEach(seller::receive);
+                free += 2 - sellAll(seller);
             }
         }
 
