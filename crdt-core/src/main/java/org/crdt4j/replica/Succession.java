@@ -124,6 +124,12 @@ public final class Succession {
         return handover.needsHeir(leaves);
     }
 
+    /** {@return whether this replica has no storage, and {@link #leave}, or else {@link #disconnect}, has rights to give} */
+    @InternalApi
+    public boolean wouldLoseRights(boolean leaves) {
+        return handover.wouldLoseRights(leaves);
+    }
+
     /**
      * Records that a replica is gone, so that it gets no identity.
      *

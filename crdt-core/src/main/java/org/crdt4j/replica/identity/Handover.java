@@ -199,6 +199,16 @@ public final class Handover implements Upkeep {
         }
     }
 
+    /** Returns whether {@link #leave} has rights to give that no storage keeps. Visits all objects. */
+    public boolean wouldLoseRights(boolean ends) {
+        synchronized (replicaLock.lock) {
+            List<Turn> turns = handedOver.elements();
+            return takesPart
+                    && ((ends ? hasRights(state.id()) : onlyKeepsRights())
+                            || turns.stream().anyMatch(turn -> isKept(turn, turns) && hasRights(turn.identity)));
+        }
+    }
+
     /* Whether this replica has adopted an identity with rights, and has changed no bounded counter since. */
     private boolean onlyKeepsRights() {
         ReplicaId own = state.id();

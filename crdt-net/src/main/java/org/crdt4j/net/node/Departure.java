@@ -42,6 +42,14 @@ final class Departure {
     /** What a replica has to hand over: its events, and possibly identities. */
     record Holdings(VersionVector events, boolean hasStorage, boolean needsHeir) {}
 
+    /**
+     * The candidates for the identities of a node, the best first.
+     *
+     * @param running those that lead to a node that stays
+     * @param stored those that are stopping or have stopped, and may restart from a storage
+     */
+    record Heirs(List<ReplicaId> running, List<ReplicaId> stored) {}
+
     enum Outcome {
         /** A node that was not leaving has all events. */
         HANDED_OVER,
@@ -82,6 +90,9 @@ final class Departure {
     /** The members that are still to be dialed; null until the search begins. */
     private @Nullable List<MemberStatus> untried;
 
+    /** Whether a peer has stored all that the replica had at the last call of {@link #begin}. */
+    private boolean isInAStorage;
+
     private long firstQuestion;
     private long question;
     private long kept;
@@ -118,6 +129,7 @@ final class Departure {
         holdings = here;
         question = receipts.ask(now);
         outcome = null;
+        isInAStorage = false;
         if (firstQuestion == 0) {
             firstQuestion = question;
             startedAt = now;
@@ -139,10 +151,10 @@ final class Departure {
     }
 
     /**
-     * Returns the candidates for the identities of this node, the best first; none if no peer leads to a node that stays. Peers that stay
-     * come first, since a leaving one may have named this node as its own heir. Members without a link are the last resort.
+     * Returns the candidates for the identities of this node. Peers that stay come first, since a leaving one may have named this node as its
+     * own heir. Members without a link come last.
      */
-    List<ReplicaId> chooseHeirs(Holdings here) {
+    Heirs chooseHeirs(Holdings here) {
         isFinished = outcome == Outcome.NOTHING_NEW && hasNothingNew(here);
         List<ReplicaId> heirs = new ArrayList<>();
         roster.links().stream()
@@ -161,7 +173,18 @@ final class Departure {
                             roster.link(member) == null && members.isHealthy(member) && !gone.containsKey(member))
                     .forEach(heirs::add);
         }
-        return heirs;
+        return new Heirs(heirs, mayRestart());
+    }
+
+    private List<ReplicaId> mayRestart() {
+        return Stream.concat(
+                        roster.links().stream()
+                                .filter(link -> link.hasStorage && link.receipts.isLeaving())
+                                .map(Link::peerId),
+                        members.withoutLink().stream()
+                                .map(MemberStatus::id)
+                                .filter(member -> gone.getOrDefault(member, false)))
+                .toList();
     }
 
     /**
@@ -169,7 +192,7 @@ final class Departure {
      * are none: events of peers may have arrived meanwhile, but this node has not promised to keep them.
      */
     long remaining(VersionVector here) {
-        if (outcome == Outcome.HANDED_OVER || outcome == Outcome.NOTHING_NEW) {
+        if (outcome == Outcome.HANDED_OVER || outcome == Outcome.NOTHING_NEW || isInAStorage) {
             return 0;
         }
         VersionVector elsewhere = outOfReach.values().stream().reduce(stored, VersionVector::join);
@@ -227,6 +250,7 @@ final class Departure {
         int distance = Receipt.NO_ROUTE;
         for (Link link : links) {
             kept = Math.max(kept, link.receipts.ours.kept);
+            isInAStorage |= link.hasStorage && link.receipts.ours.held >= question;
             if (hasAnswered(link) && !link.receipts.ours.isRefused) {
                 distance = Math.min(distance, link.receipts.distance + 1);
             }
@@ -297,7 +321,9 @@ final class Departure {
         if (mayAnyStay) {
             redial(now);
         }
-        if (links.stream().anyMatch(link -> isStoring(link) || mayTakeMore(link) || mayFindRoute(link, now))) {
+        if (links.stream()
+                .anyMatch(link ->
+                        isStoring(link) || mayTakeMore(link) || mayFindRoute(link, now) || mayNeedStorage(link))) {
             return null;
         } else if (!isSearching && !mayAnyStay) {
             return Outcome.LAST;
@@ -325,6 +351,11 @@ final class Departure {
                         || (holdings.hasStorage()
                                 && state.theirs.held < state.theirs.heard
                                 && !state.theirs.isRefused));
+    }
+
+    /* A peer without a storage gives its rights to this node when its own search has ended, so it goes first. */
+    private boolean mayNeedStorage(Link link) {
+        return holdings.hasStorage() && !link.hasStorage && link.receipts.distance == Receipt.NO_ROUTE;
     }
 
     /* The question may wait behind the data for longer than a search takes. If that link breaks, a whole search must still follow. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
-import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
@@ -73,10 +72,13 @@ final class Successions implements NodeListener {
 
     /**
      * Hands the unused identities of a replica that stops over, and its own one too if it leaves permanently. The heir is the first
-     * candidate that has not handed over to this replica.
+     * candidate that has not handed over to this replica. Only rights are worth the wait for an heir that has to restart.
      */
-    static void handOver(Replica replica, List<ReplicaId> candidates, boolean forGood) {
-        for (ReplicaId heir : candidates) {
+    static void handOver(Replica replica, Departure.Heirs heirs, boolean forGood) {
+        boolean needsStorage = heirs.running().isEmpty()
+                && !heirs.stored().isEmpty()
+                && replica.succession().wouldLoseRights(forGood);
+        for (ReplicaId heir : needsStorage ? heirs.stored() : heirs.running()) {
             if (forGood
                     ? replica.succession().leave(heir)
                     : replica.succession().disconnect(heir)) {

@@ -95,6 +95,35 @@ final class DepartureTest {
         assertEquals(1, restarted.replica.replica().set("orders").size());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 5, 10, 20, 1000})
+    void onlyPeerThatRestartsFromItsStorage_getsTheRights(int millisBetweenStops) throws InterruptedException {
+        first.replica.replica().boundedCounter("seats").increment(10);
+        var stored = join(WITH_STORAGE);
+        stored.stop(false);
+        cluster.run(Duration.ofMillis(millisBetweenStops));
+        first.stop(true);
+        cluster.run(Duration.ofSeconds(3));
+        assertFalse(stored.up);
+        stored.replica.replica().close();
+
+        var restarted = join(WITH_STORAGE);
+
+        assertFalse(first.up);
+        assertEquals(0, first.remaining);
+        assertTrue(restarted.replica.replica().boundedCounter("seats").requestRights(10, Duration.ZERO));
+    }
+
+    @Test
+    void rightsThatNoRestartTakes_areReportedAsChanges() {
+        first.replica.replica().boundedCounter("seats").increment(10);
+        stopWithin(1, join(WITH_STORAGE), false);
+
+        stopWithin(6, first, true);
+
+        assertTrue(first.remaining > 0);
+    }
+
     @Test
     void stoppedPeerThatHasStoredEverything_isNotWaitedFor() {
         write(first, 10);

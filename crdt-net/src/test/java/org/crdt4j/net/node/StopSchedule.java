@@ -139,9 +139,10 @@ final class StopSchedule {
         }
         cluster.nodes().stream()
                 .filter(node -> node.replica.isEphemeral())
-                .forEach(node ->
-                        assertTrue(running.isEmpty() || node.remaining == 0, node.address + " has reported a loss"));
-        if (!running.isEmpty()) {
+                .forEach(node -> assertTrue(node.remaining == 0, node.address + " has reported a loss"));
+        if (running.isEmpty()) {
+            seats.check(List.of(cluster.nodes().get(0).replica.replica()), returning);
+        } else {
             cluster.run(Duration.ofSeconds(30));
             if (allLeave) {
                 checkCompaction(); // first, since a sale marks the identity whose rights it takes
