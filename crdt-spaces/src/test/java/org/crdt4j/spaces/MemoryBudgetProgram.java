@@ -38,6 +38,8 @@ final class MemoryBudgetProgram {
         LONG_VALUE(80, space -> space.register("r").assign("x".repeat(100_000)));
 
         final int spaces;
+
+        @SuppressWarnings("ImmutableEnumChecker") // the lambdas have no state
         final Consumer<Space> fill;
 
         Shape(int spaces, Consumer<Space> fill) {
