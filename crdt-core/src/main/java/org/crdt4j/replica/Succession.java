@@ -124,10 +124,10 @@ public final class Succession {
         return handover.needsHeir(leaves);
     }
 
-    /** {@return whether this replica has no storage, and {@link #leave}, or else {@link #disconnect}, has rights to give} */
+    /** {@return whether this replica has no storage, and {@link #leave}, or else {@link #disconnect}, may have rights to give} */
     @InternalApi
-    public boolean wouldLoseRights(boolean leaves) {
-        return handover.wouldLoseRights(leaves);
+    public boolean mayLoseRights(boolean leaves) {
+        return handover.mayLoseRights(leaves);
     }
 
     /**

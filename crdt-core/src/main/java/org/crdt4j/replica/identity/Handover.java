@@ -199,13 +199,13 @@ public final class Handover implements Upkeep {
         }
     }
 
-    /** Returns whether {@link #leave} has rights to give that no storage keeps. Visits all objects. */
-    public boolean wouldLoseRights(boolean ends) {
+    /** Returns whether rights may end with this replica unless it names an heir. It may have none yet, while some are on their way. */
+    public boolean mayLoseRights(boolean ends) {
         synchronized (replicaLock.lock) {
-            List<Turn> turns = handedOver.elements();
             return takesPart
-                    && ((ends ? hasRights(state.id()) : onlyKeepsRights())
-                            || turns.stream().anyMatch(turn -> isKept(turn, turns) && hasRights(turn.identity)));
+                    && needsHeir(ends)
+                    && state.objects().all().stream()
+                            .anyMatch(entry -> entry.type().equals(BoundedCounter.type()));
         }
     }
 

@@ -46,7 +46,7 @@ final class Departure {
      * The candidates for the identities of a node, the best first.
      *
      * @param running those that lead to a node that stays
-     * @param stored those that are stopping or have stopped, and may restart from a storage
+     * @param stored those that may restart from a storage; none while a node that stays is within reach
      */
     record Heirs(List<ReplicaId> running, List<ReplicaId> stored) {}
 
@@ -166,14 +166,18 @@ final class Departure {
                         .thenComparing(link -> link.receipts.older != null)
                         .thenComparing(link -> link.receipts.ours.kept < question))
                 .forEach(link -> heirs.add(link.peerId()));
-        if (!heirs.isEmpty()) {
-            members.present().stream()
-                    .map(MemberStatus::id)
-                    .filter(member ->
-                            roster.link(member) == null && members.isHealthy(member) && !gone.containsKey(member))
-                    .forEach(heirs::add);
+        if (heirs.isEmpty()) {
+            return new Heirs(heirs, mayRestart());
         }
-        return new Heirs(heirs, mayRestart());
+        List<ReplicaId> unlinked = members.present().stream()
+                .map(MemberStatus::id)
+                .filter(member -> roster.link(member) == null && members.isHealthy(member) && !gone.containsKey(member))
+                .toList();
+        heirs.addAll(unlinked);
+        // When the last node begins to stop, the others still see paths through each other, and two of them could name
+        // each other.
+        boolean allStop = unlinked.isEmpty() && roster.links().stream().allMatch(link -> link.receipts.isLeaving());
+        return new Heirs(heirs, allStop ? mayRestart() : List.of());
     }
 
     private List<ReplicaId> mayRestart() {

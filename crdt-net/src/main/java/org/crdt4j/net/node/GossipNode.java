@@ -293,7 +293,7 @@ public final class GossipNode implements AutoCloseable {
      *
      * <p>The node waits as long as a link leads to a node that stays, at most for {@link NodeTimers#close()}, and also if the thread is
      * interrupted. Without such a link it looks for one for 5 s, unless it knows that all other members are stopping or gone. If changes
-     * or rights would be lost, it also waits that long for a closed peer to restart from its storage. If changes remain, the log and {@link
+     * or rights could be lost, it also waits that long for a closed peer to restart from its storage. If changes remain, the log and {@link
      * #unconfirmedAtClose()} say how many. A second call only waits until that is known.
      *
      * <p>Unless the node returns within seconds, the other members consider it dead, and dial it occasionally while they remember it. The

@@ -75,9 +75,7 @@ final class Successions implements NodeListener {
      * candidate that has not handed over to this replica. Only rights are worth the wait for an heir that has to restart.
      */
     static void handOver(Replica replica, Departure.Heirs heirs, boolean forGood) {
-        boolean needsStorage = heirs.running().isEmpty()
-                && !heirs.stored().isEmpty()
-                && replica.succession().wouldLoseRights(forGood);
+        boolean needsStorage = !heirs.stored().isEmpty() && replica.succession().mayLoseRights(forGood);
         for (ReplicaId heir : needsStorage ? heirs.stored() : heirs.running()) {
             if (forGood
                     ? replica.succession().leave(heir)

@@ -115,6 +115,23 @@ final class DepartureTest {
     }
 
     @Test
+    void rightsThatAreOnTheirWayToALastNode_reachTheStorage() throws InterruptedException {
+        write(first, 10);
+        var stored = join(WITH_STORAGE);
+        var seats = stored.replica.replica().boundedCounter("seats");
+        seats.increment(10);
+        cluster.run(Duration.ofSeconds(1));
+        stored.stop(false);
+        first.stop(true);
+        assertTrue(cluster.runUntil(() -> first.hasHandedOverIdentity, Duration.ofSeconds(3)));
+
+        seats.transfer(10, ReplicaId.of(1));
+
+        assertTrue(cluster.runUntil(() -> !first.up && !stored.up, Duration.ofSeconds(2)), "a node still waits");
+        assertTrue(seats.requestRights(10, Duration.ZERO));
+    }
+
+    @Test
     void rightsThatNoRestartTakes_areReportedAsChanges() {
         first.replica.replica().boundedCounter("seats").increment(10);
         stopWithin(1, join(WITH_STORAGE), false);

@@ -41,6 +41,12 @@ final class OrderlyStopSimulationTest {
                 .anyMatch(seed -> failureOf(seed, deployment, false).orElse("").contains("changes were lost")));
     }
 
+    /* Few schedules let two nodes choose their heirs just after the last one has begun to stop. */
+    @Test
+    void nodesWithOutdatedPaths_doNotNameEachOtherAsHeirs() {
+        assertEquals(Optional.empty(), failureOf(52, Deployment.STORAGE_LAST, true));
+    }
+
     @Test
     void heirWhoseOnlyPeerHasJustNamedIt_handsOverToTheNodeBehindThatPeer() throws InterruptedException {
         for (int seed = 0; seed < 20; seed++) {

@@ -46,7 +46,9 @@ final class StopSchedule {
         /** Nodes stop right after their start, or right after the start of the only node that stays. */
         SHORT_LIVES,
         /** All nodes stop at once, and one of them has a storage. */
-        WHOLE_CLUSTER
+        WHOLE_CLUSTER,
+        /** The same, but the node with the storage stops just when the others have found their paths to it. */
+        STORAGE_LAST
     }
 
     private final SplittableRandom random;
@@ -102,7 +104,8 @@ final class StopSchedule {
                 .time(() -> epoch.plusMillis(cluster.now / 1_000_000))
                 .ticker(() -> cluster.now)
                 .random(random.split());
-        if ((!allLeave && random.nextInt(6) == 0) || (deployment == Deployment.WHOLE_CLUSTER && port == 1)) {
+        boolean allStop = deployment == Deployment.WHOLE_CLUSTER || deployment == Deployment.STORAGE_LAST;
+        if ((!allLeave && random.nextInt(6) == 0) || (allStop && port == 1)) {
             builder.storage(new SimulatedDisk(random.split()));
             if (random.nextBoolean()) { // after a restart, a replica first has to rule out a restored backup
                 builder.open().close();
@@ -126,6 +129,7 @@ final class StopSchedule {
             case SHORT_LIVES -> shortLives();
             case CHAIN -> stopAllBut(1, 1);
             case WHOLE_CLUSTER -> stopAllBut(0, 1);
+            case STORAGE_LAST -> storageLast();
         }
         for (SimulatedNode<Participant.Real> node :
                 running.isEmpty() ? cluster.nodes().subList(0, 1) : running) {
@@ -326,6 +330,15 @@ final class StopSchedule {
             awaitStops();
         }
         addWithAllAsSeeds(); // a cluster needs a seed that runs, and all earlier ones may have left
+    }
+
+    private void storageLast() {
+        var others = List.copyOf(running.subList(1, running.size()));
+        others.get(0).bytesPerSecond = random.nextBoolean() ? 0 : 20_000; // the others wait for its answer
+        others.forEach(this::stop);
+        cluster.run(cluster.farthest.multipliedBy(random.nextInt(40)).dividedBy(10));
+        stop(running.get(0));
+        awaitStops();
     }
 
     private void stopAllBut(int staying, int longestPauseMillis) {
