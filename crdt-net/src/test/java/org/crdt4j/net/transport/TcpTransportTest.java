@@ -49,11 +49,11 @@ final class TcpTransportTest extends TransportContract {
         }
     }
 
-    /** A host with several addresses, where nothing listens on the first. */
+    /** A host with several addresses, where nothing listens on the first. macOS has no loopback addresses but these two. */
     @Test
     void hostWithSeveralAddresses_isReachedAtTheOneThatAnswers() throws Exception {
-        TcpTransport transport = named("127.0.0.1", "127.0.0.2", "127.0.0.3");
-        try (Transport.Endpoint door = TcpTransport.loopback().bind(PeerAddress.parse("127.0.0.3:0"))) {
+        TcpTransport transport = named("::1", "127.0.0.1");
+        try (Transport.Endpoint door = TcpTransport.loopback().bind(PeerAddress.parse("127.0.0.1:0"))) {
             PeerAddress address = new PeerAddress("shops.test", door.address().port());
             try (Transport.Connection near = transport.connect(address, Duration.ofSeconds(30));
                     Transport.Connection far = door.accept()) {
@@ -70,9 +70,9 @@ final class TcpTransportTest extends TransportContract {
         assertEquals(
                 List.of("shops.test/127.0.0.2:7400", "[shops.test/0:0:0:0:0:0:0:1]:7400"),
                 found.stream().map(PeerAddress::toString).toList());
-        try (Transport.Endpoint door = TcpTransport.loopback().bind(PeerAddress.parse("127.0.0.2:0"))) {
+        try (Transport.Endpoint door = TcpTransport.loopback().bind(PeerAddress.parse("127.0.0.1:0"))) {
             PeerAddress one =
-                    new PeerAddress("shops.test/127.0.0.2", door.address().port());
+                    new PeerAddress("shops.test/127.0.0.1", door.address().port());
             TcpTransport.loopback().connect(one, Duration.ofSeconds(30)).close();
         }
     }
