@@ -65,7 +65,8 @@ public final class ExchangeFile {
                             StandardOpenOption.TRUNCATE_EXISTING,
                             StandardOpenOption.WRITE);
                     var checked = new CheckedOutputStream(
-                            new BufferedOutputStream(Channels.newOutputStream(channel)), Crc32c.create());
+                            new BufferedOutputStream(ShortTransfers.to(Channels.newOutputStream(channel))),
+                            Crc32c.create());
                     var out = new DataOutputStream(checked)) {
                 out.write(HEADER);
                 for (byte[] message : messages) {
@@ -164,8 +165,8 @@ public final class ExchangeFile {
 
     private static void readAll(Path file, Consumer<byte[]> action) throws IOException {
         long left = Files.size(file) - HEADER.length - 2 * Integer.BYTES;
-        try (var checked =
-                        new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file)), Crc32c.create());
+        try (var checked = new CheckedInputStream(
+                        new BufferedInputStream(ShortTransfers.from(Files.newInputStream(file))), Crc32c.create());
                 var in = new DataInputStream(checked)) {
             byte[] header = InputStreams.readUpTo(in, HEADER.length);
             if (!Arrays.equals(header, HEADER)) {

@@ -83,22 +83,37 @@ final class SystemFile implements Disk.OpenFile {
     @Override
     public void write(ByteBuffer bytes, long at) throws IOException {
         int begin = bytes.position();
-        perform(open -> {
-            while (bytes.hasRemaining()) {
-                open.write(bytes, at + bytes.position() - begin);
-            }
-        });
+        ByteBuffer direct = DirectBuffers.take();
+        try {
+            perform(open -> {
+                while (bytes.hasRemaining()) {
+                    int from = bytes.position();
+                    int length = Math.min(bytes.remaining(), DirectBuffers.BYTES);
+                    direct.clear().limit(length).put(0, bytes, from, length);
+                    bytes.position(from + open.write(direct, at + from - begin));
+                }
+            });
+        } finally {
+            DirectBuffers.giveBack(direct);
+        }
     }
 
     @Override
     public void read(ByteBuffer into, long at) throws IOException {
         int begin = into.position();
-        perform(open -> {
-            int count = 0;
-            while (into.hasRemaining() && count >= 0) {
-                count = open.read(into, at + into.position() - begin);
-            }
-        });
+        ByteBuffer direct = DirectBuffers.take();
+        try {
+            perform(open -> {
+                int count = 0;
+                while (into.hasRemaining() && count >= 0) {
+                    direct.clear().limit(Math.min(into.remaining(), DirectBuffers.BYTES));
+                    count = open.read(direct, at + into.position() - begin);
+                    into.put(direct.flip());
+                }
+            });
+        } finally {
+            DirectBuffers.giveBack(direct);
+        }
     }
 
     @Override

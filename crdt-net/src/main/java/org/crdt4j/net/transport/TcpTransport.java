@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -168,6 +169,9 @@ public final class TcpTransport implements Transport {
     }
 
     static final class TcpConnection implements Connection {
+        /* The JDK keeps direct memory of the size of its largest write for each thread, and each connection has a thread. */
+        private static final int WRITE_BYTES = 32 << 10;
+
         private final Socket socket;
         private final InputStream in;
         private final OutputStream out;
@@ -198,7 +202,10 @@ public final class TcpTransport implements Transport {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            out.write(bytes, offset, length);
+            Objects.checkFromIndexSize(offset, length, bytes.length);
+            for (int left = length; left > 0; left -= WRITE_BYTES) {
+                out.write(bytes, offset + length - left, Math.min(left, WRITE_BYTES));
+            }
         }
 
         @Override
