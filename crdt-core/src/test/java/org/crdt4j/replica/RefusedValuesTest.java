@@ -190,6 +190,7 @@ class RefusedValuesTest {
             assertEquals(0, replica.counter(name).value());
             replica.counter("x").increment();
             assertEquals(1, replica.counter("x").value());
+            assertEquals(1, replica.version().get(replica.id()), "the refusal leaves no gap");
         }
     }
 }

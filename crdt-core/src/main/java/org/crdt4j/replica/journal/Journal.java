@@ -51,6 +51,7 @@ public final class Journal implements Upkeep {
     private boolean areRecordsObsolete;
 
     private volatile boolean failed;
+    private volatile boolean hasIncompleteUpdate;
     private volatile @Nullable Throwable reason;
     private @Nullable RuntimeException unreported;
 
@@ -70,17 +71,32 @@ public final class Journal implements Upkeep {
         return failed;
     }
 
-    /** Returns the failure of the storage, empty if there was none. */
-    public Optional<String> failure() {
-        Throwable thrown = reason;
-        return failed
-                ? Optional.of(thrown == null ? "unknown" : String.valueOf(thrown.getMessage()))
-                : Optional.empty();
+    /** Stops the replica because an update could not be completed. It allocates nothing, since the heap may be full. */
+    public void stop(@Nullable Throwable cause) {
+        if (!failed) {
+            hasIncompleteUpdate = true;
+            fail(cause);
+        }
     }
 
-    private String failureText() {
-        return "the storage has failed: open the replica again when the reason is gone ("
-                + failure().orElse("unknown") + ")";
+    /** Returns why the replica has stopped, empty if it has not. */
+    public Optional<String> failure() {
+        if (!failed) {
+            return Optional.empty();
+        }
+        Throwable thrown = reason;
+        return Optional.of(
+                hasIncompleteUpdate
+                        ? "an update could not be completed: " + thrown
+                        : thrown == null ? "unknown" : String.valueOf(thrown.getMessage()));
+    }
+
+    /** Returns the exception for a call after the failure. The argument is how the message names the replica. */
+    public IllegalStateException refusal(String replica) {
+        String what = hasIncompleteUpdate
+                ? replica + " has stopped, and takes no changes until it is opened again"
+                : "the storage of " + replica + " has failed: open the replica again when the reason is gone";
+        return new IllegalStateException(what + " (" + failure().orElse("unknown") + ")", reason);
     }
 
     public void append(Supplier<byte[]> record) {
@@ -105,7 +121,7 @@ public final class Journal implements Upkeep {
             if (failure != null) {
                 throw failure;
             }
-            throw new IllegalStateException(failureText());
+            throw refusal("the replica");
         }
         guarded(storage::force);
     }
@@ -113,7 +129,7 @@ public final class Journal implements Upkeep {
     /** Like {@link #force}, but returns whether it succeeded. If not, {@link #force} throws for the author of the event. */
     public boolean isForced() {
         if (failed) {
-            return false;
+            return keepsNothing; // the events before an incomplete update still have to reach the sinks
         }
         try {
             guarded(storage::force);
@@ -396,7 +412,7 @@ public final class Journal implements Upkeep {
         }
     }
 
-    private void fail(Throwable thrown) {
+    private void fail(@Nullable Throwable thrown) {
         reason = thrown;
         failed = true;
     }

@@ -113,7 +113,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
 
     /** Whether the collected delta has all changes of mutators that threw. An operation changes nothing while it is prepared. */
     public boolean isIntactAfter(Throwable failure) {
-        return failure instanceof RuntimeException && operations().isPresent();
+        return failure instanceof Exception && operations().isPresent();
     }
 
     @Override
@@ -253,7 +253,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
         try {
             codec.encode(type().format(), content);
             return content;
-        } catch (IllegalArgumentException | CrdtException refusal) {
+        } catch (Exception refusal) { // a serializer of the application may throw anything
             D rest = type().bottom();
             for (D half : content.halves()) {
                 rest = rest.join(sendable(half, codec));

@@ -52,22 +52,12 @@ public final class Draft {
         }
 
         private void update(Consumer<? super T> mutators) {
-            Throwable[] failure = new Throwable[1];
-            D delta = copy.crdt().inOneDelta(() -> {
-                try {
-                    mutators.accept(copy.crdt());
-                } catch (RuntimeException | Error thrown) {
-                    failure[0] = thrown;
-                }
-            });
-            deltas.add(delta);
-            isDamaged |= failure[0] != null
-                    && !(copy instanceof DotlessEntry<T, D, C> dotless && dotless.isIntactAfter(failure[0]));
-            if (failure[0] instanceof Error error) {
-                throw error;
-            } else if (failure[0] instanceof RuntimeException exception) {
-                throw exception;
-            }
+            Attempt<T> attempt = new Attempt<>(copy.crdt(), mutators);
+            deltas.add(copy.crdt().inOneDelta(attempt));
+            Throwable failure = attempt.failure();
+            isDamaged |= failure != null
+                    && !(copy instanceof DotlessEntry<T, D, C> dotless && dotless.isIntactAfter(failure));
+            attempt.throwFailure();
         }
 
         private void end(boolean isApplied) {

@@ -172,9 +172,7 @@ public final class ReplicaLock {
                     + "' is closed: it can still be read, but to change it or to listen to it, open it again");
         }
         if (journal.hasFailed()) {
-            throw new IllegalStateException("the storage of replica '" + name
-                    + "' has failed: open the replica again when the reason is gone ("
-                    + journal.failure().orElse("unknown") + ")");
+            throw journal.refusal("replica '" + name + "'");
         }
         checkNotWithin();
     }

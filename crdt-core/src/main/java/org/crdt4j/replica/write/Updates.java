@@ -8,12 +8,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.map.NestingMap;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.journal.Journal;
@@ -36,7 +38,7 @@ public final class Updates {
 
     /* An update is always one event: it takes all numbers that its mutators allocate, or one if they allocate none. So nothing else may
      * allocate a number while they run. If they throw, their earlier changes stay and are sent. Content that cannot be encoded can never
-     * be sent, so it must not stay. */
+     * be sent, so it must not stay. An update that can be neither completed nor withdrawn stops the replica, see end. */
 
     /* an upper bound for a delta of two short values */
     private static final int SHORT_CONTENT = 1 << 10;
@@ -53,6 +55,16 @@ public final class Updates {
     /* Gets each event under the lock, so unlike a sink it misses none; null unless the replica has a log. */
     private @Nullable Consumer<LocalEvent> log;
 
+    /* Whether the objects may have changes or event numbers that no committed event has. */
+    private boolean isIncomplete;
+
+    /** How an event of one mutator reaches the peers. */
+    private enum Delivery {
+        SHORT_PUSH,
+        ANY_SIZE,
+        ANSWER
+    }
+
     /** Creates an instance; the supplier makes the digest that sinks get for an event that is not pushed. */
     public Updates(
             ReplicaState state,
@@ -67,36 +79,6 @@ public final class Updates {
         this.listeners = listeners;
         sinks = new Sinks<>(replicaLock.calls);
         large = new LargeUpdates(state.settings(), state.identity(), state.received());
-    }
-
-    /** Runs mutators and captures their exception, since their earlier changes stay. */
-    private static final class Attempt<T> implements Runnable {
-
-        private final T live;
-        private final Consumer<? super T> mutators;
-        private @Nullable Throwable failure;
-
-        Attempt(T live, Consumer<? super T> mutators) {
-            this.live = live;
-            this.mutators = mutators;
-        }
-
-        @Override
-        public void run() {
-            try {
-                mutators.accept(live);
-            } catch (RuntimeException | Error thrown) {
-                failure = thrown;
-            }
-        }
-
-        void throwFailure() {
-            if (failure instanceof Error error) {
-                throw error;
-            } else if (failure instanceof RuntimeException exception) {
-                throw exception;
-            }
-        }
     }
 
     /** Adds a sink that misses the events which are made while it is paused. */
@@ -125,13 +107,22 @@ public final class Updates {
             ObjectEntry<T, D, C> entry, Consumer<? super T> mutators) {
         Step<T, D, C> step = new Step<>(entry);
         Attempt<T> attempt = new Attempt<>(entry.crdt(), mutators);
+        Throwable failure = null;
         try {
             begin(entry);
             D delta = entry.crdt().inOneDelta(attempt);
-            changed(entry, delta, attempt.failure);
-            record(step, delta);
+            failure = attempt.failure();
+            if (failure == null) {
+                changed(entry, delta, null);
+                record(step, delta);
+            } else {
+                recordFailed(step, delta, failure);
+            }
+        } catch (Throwable thrown) {
+            failure = thrown;
+            throw thrown;
         } finally {
-            end();
+            end(failure);
         }
         attempt.throwFailure();
     }
@@ -139,32 +130,73 @@ public final class Updates {
     /** Runs one mutator of this library, and makes the delta that it returns an event. That is known to be short and sendable. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
             ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
+        run(entry, mutator, Delivery.SHORT_PUSH);
+    }
+
+    /** Runs one mutator of this library, and makes the delta that it returns an event of any size. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateBy(
+            ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
+        run(entry, mutator, Delivery.ANY_SIZE);
+    }
+
+    /** Runs a mutator, and makes its delta an event that is not pushed. Peers get a digest, and fetch it with an answer. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateForAnswers(
+            ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
+        run(entry, mutator, Delivery.ANSWER);
+    }
+
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(ObjectEntry<T, D, C> entry) {
+        update(entry, live -> entry.delete());
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void run(
+            ObjectEntry<T, D, C> entry, Mutator<T, D> mutator, Delivery delivery) {
         Step<T, D, C> step = new Step<>(entry);
+        Throwable failure = null;
         try {
             begin(entry);
             D delta = deltaOf(step, mutator);
             changed(entry, delta, null);
-            if (!recordUnwritten(step, delta)) {
+            if (delivery == Delivery.ANSWER) {
+                recordForAnswers(step, delta);
+            } else if (delivery == Delivery.ANY_SIZE || !recordUnwritten(step, delta)) {
                 record(step, delta);
             }
+        } catch (Throwable thrown) {
+            failure = thrown;
+            throw thrown;
         } finally {
-            end();
+            end(failure);
         }
     }
 
-    /* A mutator that fails after it has taken a number may have changed the object, for example if a report compares a value whose equals throws. */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> D deltaOf(Step<T, D, C> step, Mutator<T, D> mutator) {
         try {
             return mutator.change(step.entry.crdt());
-        } catch (RuntimeException | Error failure) {
-            if (step.entry instanceof DotlessEntry<T, D, C> dotless) {
-                dotless.dropSpare();
-            }
-            if (state.identity().lastEvent() > step.eventBefore) {
-                record(step, step.entry.crdt().deltaSince(state.version()));
-            }
+        } catch (Throwable failure) {
+            recordFailed(step, null, failure);
             throw failure;
         }
+    }
+
+    /**
+     * Records what mutators have changed before they threw. The heap can run out at any instruction, so after that the object cannot be
+     * trusted, and the update stays incomplete.
+     *
+     * @param collected the delta of the mutators that have ended; null if it was not collected
+     */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void recordFailed(
+            Step<T, D, C> step, @Nullable D collected, Throwable failure) {
+        if (failure instanceof OutOfMemoryError) {
+            return;
+        }
+        ObjectEntry<T, D, C> entry = step.entry;
+        D delta = collected == null ? entry.type().bottom() : collected;
+        if (step.hasTakenNumbers() && (collected == null || step.hasChangesBeyond(collected))) {
+            delta = entry.crdt().deltaSince(state.version());
+        }
+        changed(entry, delta, failure);
+        record(step, delta);
     }
 
     /* keeps the copy for transactions in step */
@@ -179,32 +211,20 @@ public final class Updates {
         }
     }
 
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(ObjectEntry<T, D, C> entry) {
-        updateBy(entry, live -> entry.delete());
-    }
-
-    /** Runs one mutator of this library, and makes the delta that it returns an event of any size. */
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateBy(
-            ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
-        Step<T, D, C> step = new Step<>(entry);
-        try {
-            begin(entry);
-            D delta = mutator.change(entry.crdt());
-            changed(entry, delta, null);
-            record(step, delta);
-        } finally {
-            end();
-        }
-    }
-
     private void begin(ObjectEntry<?, ?, ?> entry) {
         replicaLock.setBusy(true);
         state.identity().setUpdating(true);
         state.visibility().close(entry);
         listeners.changesAreLocal(true);
+        isIncomplete = true;
     }
 
-    private void end() {
+    /* Every update ends here. After an incomplete one, later events would follow a gap in the numbers, or build on changes that neither the
+     * storage nor a peer has. */
+    private void end(@Nullable Throwable failure) {
+        if (isIncomplete) {
+            journal.stop(failure);
+        }
         listeners.changesAreLocal(false);
         state.visibility().publish();
         state.identity().setUpdating(false);
@@ -226,7 +246,30 @@ public final class Updates {
         }
 
         boolean isNothing(D delta) {
-            return state.identity().lastEvent() == eventBefore && delta.isBottom();
+            return !hasTakenNumbers() && delta.isBottom();
+        }
+
+        boolean hasTakenNumbers() {
+            return state.identity().lastEvent() > eventBefore;
+        }
+
+        private CausalContext numbers() {
+            return CausalContext.ofInterval(state.id(), first(), last());
+        }
+
+        /** Whether a mutator was interrupted halfway, for example by {@code equals}. A map discards the changes of a child that throws. */
+        boolean hasChangesBeyond(D collected) {
+            CausalContext missing = numbers().minus(entry.contextOf(collected));
+            boolean[] isFound = {false};
+            if (!missing.isEmpty() && !(entry.crdt() instanceof NestingMap<?, ?, ?, ?, ?>)) {
+                entry.forEachDot((origin, counter) -> isFound[0] |= missing.covers(origin, counter));
+            }
+            return isFound[0];
+        }
+
+        /** Whether a withdrawal restores the earlier content, since the delta has replaced none of it. */
+        boolean onlyAdds(D delta) {
+            return entry.operations().isEmpty() && numbers().covers(entry.contextOf(delta));
         }
 
         long first() {
@@ -264,12 +307,11 @@ public final class Updates {
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void record(Step<T, D, C> step, D delta) {
         if (step.isNothing(delta)) {
+            isIncomplete = false;
             listeners.flush(); // nothing for peers, but listeners may get expired entries
             return;
         }
         ObjectEntry<T, D, C> entry = step.entry;
-        D recorded = delta;
-        RuntimeException refused = null;
         Announcement push;
         try {
             push = push(step, delta);
@@ -278,16 +320,44 @@ public final class Updates {
                 recordInPieces(step, delta);
                 return;
             }
-            recorded = withdraw(step, delta);
-            refused = Admission.named(entry.name(), refusal);
-            push = push(step, recorded);
+            recordWithdrawn(step, delta);
+            throw Admission.named(entry.name(), refusal);
+        } catch (Throwable failure) { // a serializer of the application may throw anything
+            if (!(failure instanceof OutOfMemoryError) && step.onlyAdds(delta)) {
+                recordWithdrawn(step, delta);
+            }
+            throw failure;
         }
-        apply(step, recorded);
+        record(step, delta, push);
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void record(Step<T, D, C> step, D delta, Announcement push) {
+        apply(step, delta);
         journal.append(push);
         commit(step.first(), push.event, push);
-        if (refused != null) {
-            throw refused;
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void recordWithdrawn(Step<T, D, C> step, D delta) {
+        D rest = withdraw(step, delta);
+        Announcement push;
+        try {
+            push = push(step, rest);
+        } catch (IllegalArgumentException | CrdtException unsendableName) {
+            if (!state.objects().contains(step.entry)) { // the object is discarded, so nothing has these numbers
+                state.identity().forgetEventsAfter(step.eventBefore);
+                isIncomplete = false;
+            }
+            throw unsendableName;
         }
+        record(step, rest, push);
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void recordForAnswers(Step<T, D, C> step, D delta) {
+        Announcement push = push(step, delta);
+        apply(step, delta);
+        journal.append(push);
+        boolean isPushed = !state.settings().rules().retiresByAnswersOnly();
+        commit(step.first(), isPushed ? push.event : null, isPushed ? push : digest);
     }
 
     /* peers only get a digest, and fetch the update with an answer */
@@ -385,25 +455,8 @@ public final class Updates {
             }
             sinks.tell(event);
         }
+        isIncomplete = false;
         listeners.flush();
-    }
-
-    /** Runs a mutator, and makes its delta an event that is not pushed. Peers get a digest, and fetch it with an answer. */
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateForAnswers(
-            ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
-        Step<T, D, C> step = new Step<>(entry);
-        try {
-            begin(entry);
-            D delta = deltaOf(step, mutator);
-            changed(entry, delta, null);
-            Announcement push = push(step, delta);
-            apply(step, delta);
-            journal.append(push);
-            boolean isPushed = !state.settings().rules().retiresByAnswersOnly();
-            commit(step.first(), isPushed ? push.event : null, isPushed ? push : digest);
-        } finally {
-            end();
-        }
     }
 
     /** Makes all changes of a transaction one event. If it throws, or the event cannot be sent or stored, nothing is changed. */
@@ -412,6 +465,7 @@ public final class Updates {
         boolean made = false;
         boolean isApplied = false;
         boolean isEmpty = false;
+        Throwable failure = null;
         state.identity().beginTransaction();
         replicaLock.setBusy(true);
         listeners.changesAreLocal(true);
@@ -423,20 +477,22 @@ public final class Updates {
                 Announcement push = new Announcement(message(parts, eventBefore));
                 journal.append(push);
                 made = true;
+                isIncomplete = true;
                 apply(parts, push.event);
                 isApplied = true;
                 state.visibility().publish();
                 commit(eventBefore + 1, push.event, push);
             }
+        } catch (Throwable thrown) {
+            failure = thrown;
+            throw thrown;
         } finally {
-            state.identity().endTransaction(!made && !isEmpty);
             if (!made) {
                 state.identity().forgetEventsAfter(eventBefore);
             }
-            state.visibility().publish();
+            end(failure);
+            state.identity().endTransaction(!made && !isEmpty);
             draft.end(isApplied);
-            listeners.changesAreLocal(false);
-            replicaLock.setBusy(false);
         }
     }
 

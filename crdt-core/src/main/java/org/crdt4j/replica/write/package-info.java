@@ -20,6 +20,7 @@
  *   <li>An update is one event, with all numbers that its mutators allocate. Nothing else allocates a number while they run.
  *   <li>If the mutators of a single object throw, their earlier changes stay and are sent. A transaction that throws changes nothing.
  *   <li>Content that cannot be encoded is withdrawn, since it could never be sent.
+ *   <li>An update that can be neither committed nor withdrawn stops the replica. {@code Updates.end} checks that for all of them.
  *   <li>Most updates take {@code Updates.updateSmall}, which encodes nothing unless a storage or a sink needs it. Keep it free of
  *       further allocations.
  * </ul>
