@@ -2,6 +2,8 @@
 package org.crdt4j.net.storage;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.crdt4j.error.CorruptDataException;
@@ -16,6 +19,7 @@ import org.crdt4j.error.CorruptDataException;
 /** Names the files of a storage. Each generation has a snapshot and a journal; only the latest generation is read. */
 final class Directory {
 
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.net");
     private static final Pattern NAME = Pattern.compile("(snapshot|journal)-([0-9]{19})");
     private static final String TEMPORARY = "snapshot-unfinished";
 
@@ -113,23 +117,41 @@ final class Directory {
         return latest;
     }
 
-    /** Deletes an obsolete generation. */
-    void delete(long generation) throws IOException {
-        Files.deleteIfExists(snapshot(generation));
-        Files.deleteIfExists(journal(generation));
+    /** Deletes the generations before one. They are never read, so a file that another program holds, such as a virus scanner, is left for the next call. */
+    void deleteBefore(long generation) throws IOException {
+        for (Path file : filesOf(number -> number < generation)) {
+            try {
+                Files.deleteIfExists(file);
+            } catch (IOException held) {
+                LOGGER.log(
+                        Level.WARNING,
+                        "the obsolete file {0} cannot be deleted ({1}); the storage tries again after its next snapshot",
+                        file,
+                        Failures.reason(held));
+            }
+        }
     }
 
     /** Deletes the files of all other generations, and an unfinished snapshot. */
     void deleteOthers(long generation) throws IOException {
+        deleteBefore(generation);
+        Files.deleteIfExists(temporarySnapshot());
+        for (Path file : filesOf(number -> number > generation)) {
+            Files.delete(file);
+        }
+    }
+
+    private List<Path> filesOf(LongPredicate generations) throws IOException {
+        List<Path> found = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
             for (Path file : files) {
-                String text = file.getFileName().toString();
-                Matcher name = NAME.matcher(text);
-                if (text.equals(TEMPORARY) || (name.matches() && Long.parseLong(name.group(2)) != generation)) {
-                    Files.delete(file);
+                Matcher name = NAME.matcher(file.getFileName().toString());
+                if (name.matches() && generations.test(Long.parseLong(name.group(2)))) {
+                    found.add(file);
                 }
             }
         }
+        return found;
     }
 
     @Override

@@ -149,7 +149,7 @@ final class DirectoryLock implements Closeable {
             Instant started = Instant.ofEpochMilli(Long.parseLong(parts[1]));
             return ProcessHandle.of(Long.parseLong(parts[0]))
                     .filter(process -> process.pid() != ProcessHandle.current().pid())
-                    .filter(ProcessHandle::isAlive)
+                    .filter(process -> process.isAlive() && !isZombie(process))
                     .filter(process -> process.info()
                             .startInstant()
                             .filter(start ->
@@ -157,6 +157,17 @@ final class DirectoryLock implements Closeable {
                             .isPresent());
         } catch (NumberFormatException damaged) {
             return Optional.empty();
+        }
+    }
+
+    /* Java calls a process alive until its parent has reaped it, which the first process of a container may never do. Only Linux tells the state. */
+    private static boolean isZombie(ProcessHandle process) {
+        try {
+            String status = Files.readString(
+                    Path.of("/proc", Long.toString(process.pid()), "stat"), StandardCharsets.ISO_8859_1);
+            return status.startsWith(") Z", status.lastIndexOf(')'));
+        } catch (IOException | SecurityException unknown) {
+            return false;
         }
     }
 

@@ -5,7 +5,9 @@ import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -86,6 +88,13 @@ interface Disk {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);
                 return true;
+            } catch (ClosedByInterruptException | FileSystemException selfExplaining) {
+                throw selfExplaining;
+            } catch (IOException failure) {
+                throw new IOException(
+                        "the directory " + directory + " cannot be synced to its disk (" + Failures.reason(failure)
+                                + "); if its file system does not support that, as some network and FUSE mounts do not, take another volume",
+                        failure);
             }
         });
     }

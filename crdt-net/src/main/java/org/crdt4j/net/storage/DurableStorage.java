@@ -163,7 +163,8 @@ public final class DurableStorage implements Storage {
         JournalScan scan = JournalScan.of(disk, file, directory.snapshot(generation), JournalScan.Sink.NONE);
         boolean closedCleanly = state.isCleanEnd(generation, scan);
         boolean isCopied = scan.isCopied() || state.isReplaced();
-        this.report = new StorageReport(closedCleanly, scan.records(), isCopied, scan.damagedTail());
+        this.report = new StorageReport(
+                closedCleanly, scan.records(), isCopied, LostTail.report(directory, generation, state, scan));
         this.mayBeEarlier = state.mayBeEarlier(disk, file);
         /* 0.1.0 does not record its durability. But a process that was killed since the machine started has lost nothing. Had
          * the disk come from another machine that failed, records could only be missing if the durability was changed too. */
@@ -432,7 +433,6 @@ public final class DurableStorage implements Storage {
 
     private void switchGeneration(long number, JournalFile created) throws IOException {
         JournalFile before = journal;
-        long last = generation;
         appending.lock();
         try {
             generation = number; // first: a thread that finds the new journal must not look for the old snapshot
@@ -445,7 +445,7 @@ public final class DurableStorage implements Storage {
             before.close();
         }
         if (writing) {
-            directory.delete(last);
+            directory.deleteBefore(number);
         } else {
             beginWriting();
         }

@@ -11,7 +11,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** Captures what the library logs at level INFO and above, until it is closed. */
-final class CapturedLog extends Handler implements AutoCloseable {
+public final class CapturedLog extends Handler implements AutoCloseable {
     /* Each logger by itself, because other tests may have detached them from their parent. */
     private static final List<Logger> LOGGERS =
             List.of(Logger.getLogger("org.crdt4j.net"), Logger.getLogger("org.crdt4j.replica"));
@@ -19,7 +19,7 @@ final class CapturedLog extends Handler implements AutoCloseable {
     private final List<String> lines = new ArrayList<>();
     private final List<Level> levels = new ArrayList<>();
 
-    CapturedLog() {
+    public CapturedLog() {
         for (Logger logger : LOGGERS) {
             levels.add(logger.getLevel());
             logger.setLevel(Level.INFO);
@@ -37,7 +37,7 @@ final class CapturedLog extends Handler implements AutoCloseable {
     }
 
     /** Returns the lines that contain all of these words. */
-    synchronized List<String> with(String... words) {
+    public synchronized List<String> with(String... words) {
         return lines.stream()
                 .filter(line -> List.of(words).stream().allMatch(line::contains))
                 .toList();

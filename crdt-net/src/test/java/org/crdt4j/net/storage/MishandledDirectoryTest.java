@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.storage;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.crdt4j.net.node.CapturedLog;
+import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Other programs cut the files of a storage, hold them, or leave its killed process in the process table. */
+@Timeout(300)
+final class MishandledDirectoryTest {
+
+    @TempDir
+    Path home;
+
+    private Replica open() {
+        return Replica.builder("eu").storage(DurableStorage.open(home)).open();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,false", "9,false", "0,true", "9,true"})
+    void journalThatWasCutAfterItsClose_isLoggedAndKept(int intoTheRecord, boolean isFilledWithZeros)
+            throws IOException {
+        Path journal = new Directory(home).journal(1);
+        Path snapshot = new Directory(home).snapshot(1);
+        int end;
+        try (Replica replica = open()) {
+            replica.counter("orders").increment();
+            end = (int) JournalScan.of(Disk.SYSTEM, journal, snapshot, JournalScan.Sink.NONE)
+                    .end();
+            replica.counter("orders").increment();
+        }
+        byte[] whole = Files.readAllBytes(journal);
+        byte[] start = Arrays.copyOf(whole, end + intoTheRecord);
+        byte[] cut = isFilledWithZeros ? Arrays.copyOf(start, whole.length) : start;
+        Files.write(journal, cut);
+
+        try (CapturedLog log = new CapturedLog()) {
+            DurableStorage storage = DurableStorage.open(home);
+            assertEquals(end, storage.report().damagedTail().orElseThrow().offset());
+            try (Replica replica = Replica.builder("eu").storage(storage).open()) {
+                replica.counter("orders").increment(10);
+            }
+            try (Replica replica = open()) {
+                assertEquals(11, replica.counter("orders").value());
+            }
+            assertEquals(1, log.with(home.toString(), "the journal").size(), log::toString);
+            assertEquals(
+                    1,
+                    log.with(journal.toString(), "byte " + end, "when it was closed")
+                            .size(),
+                    log::toString);
+        }
+        assertArrayEquals(cut, Files.readAllBytes(home.resolve("damaged-" + journal.getFileName())));
+        SnapshotFile.check(Disk.SYSTEM, home.resolve("damaged-" + snapshot.getFileName()));
+    }
+
+    @Test
+    void obsoleteFileThatCannotBeDeleted_stopsNothing_andGoesLater() throws IOException {
+        try (Replica replica = open()) {
+            replica.checkpoint();
+        }
+        Path obsolete = new Directory(home).snapshot(1);
+        Path obstacle = Files.createDirectories(obsolete.resolve("obstacle"));
+        try (CapturedLog log = new CapturedLog();
+                Replica replica = open()) {
+            replica.counter("orders").increment();
+            assertFalse(log.with(obsolete.toString(), "cannot be deleted").isEmpty(), log::toString);
+            Files.delete(obstacle);
+            replica.checkpoint();
+            assertFalse(Files.exists(obsolete));
+        }
+    }
+
+    /* The shell replaces itself by cat, which never asks how its child has ended. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void killedProcessThatItsParentHasNotReaped_doesNotHoldTheDirectory() throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process parent = new ProcessBuilder(List.of(
+                        "sh",
+                        "-c",
+                        "exec 3<&0; \"$@\" <&3 & exec cat",
+                        "sh",
+                        java,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        HoldingProcess.class.getName(),
+                        home.toString()))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try {
+            assertEquals('r', parent.getInputStream().read());
+            ProcessHandle holder = parent.children().findFirst().orElseThrow();
+            holder.destroyForcibly();
+            while (!Files.readString(Path.of("/proc/" + holder.pid() + "/status"))
+                    .matches("(?s).*State:\tZ.*Threads:\t1\n.*")) {
+                LockSupport.parkNanos(1_000_000);
+            }
+            try (Replica replica = open()) {
+                assertTrue(replica.isOpen());
+            }
+        } finally {
+            parent.destroyForcibly();
+        }
+    }
+}
