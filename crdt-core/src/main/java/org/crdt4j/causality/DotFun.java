@@ -166,6 +166,14 @@ public final class DotFun<V> implements DotStore<DotFun<V>>, Reissuable<DotFun<V
         }
     }
 
+    @InternalApi
+    @Override
+    public void describeTo(DotContents contents) {
+        for (int index = 0; index < size(); index++) {
+            contents.add(dot(index), value(index));
+        }
+    }
+
     @Override
     public DotFun<V> join(DotFun<V> other, JoinScope scope) {
         if (this == other) {

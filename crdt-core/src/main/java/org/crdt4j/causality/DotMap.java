@@ -280,6 +280,12 @@ public abstract sealed class DotMap<K, S extends DotStore<S>>
         }
     }
 
+    @InternalApi
+    @Override
+    public final void describeTo(DotContents contents) {
+        forEach(contents::addUnder);
+    }
+
     /**
      * Returns an editable version of this map.
      *

@@ -149,6 +149,12 @@ public interface DotStore<S extends DotStore<S>> {
         forEachDot(inventory);
     }
 
+    /** Lists the dots with those of their contents that never change; by default, without any. */
+    @InternalApi
+    default void describeTo(DotContents contents) {
+        forEachDot((DotConsumer.OfRuns) (origin, first, last) -> contents.addRun(origin, first, last, null));
+    }
+
     /**
      * Copies the content that an earlier version of this store had and that has expired since, and drops surplus copies.
      *

@@ -152,7 +152,9 @@ public final class HybridClock {
         return Duration.ofMillis(Math.max(0, (before >>> 16) - wallMillis));
     }
 
-    private long wallMillis() {
+    /** {@return the time of the wall clock} */
+    @InternalApi
+    public long wallMillis() {
         return Math.max(0, source.millis());
     }
 

@@ -23,7 +23,6 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Mergeable;
-import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
@@ -71,6 +70,9 @@ public final class Codec {
 
     /* the writer of the previous message, reused for the next one: it holds most of what encoding would otherwise allocate */
     private final AtomicReference<@Nullable MessageWriter> spare = new AtomicReference<>();
+
+    /* It is created on first use. Threads that race create equivalent ones. */
+    private volatile @Nullable RowClasses rowClasses;
 
     private Codec(ValueClasses classes, Limits limits, boolean compressing) {
         this.classes = classes;
@@ -205,7 +207,39 @@ public final class Codec {
     }
 
     /**
+     * Returns the means to keep objects in the rows of a table, so that they neither grow with each request nor lose changes in a merge.
+     *
+     * @param <T> the class of the objects
+     * @param type their type, for instance {@code AddWinsSet.<String>type()}
+     * @param place the name of the database or job that has the rows. All its processes use the same name; {@link Column} has the conditions
+     * @throws IllegalArgumentException if the name is blank
+     */
+    public <T extends Crdt<?, ?>> Column<T> column(CrdtType<T, ?, ?> type, String place) {
+        return new Column<>(this, type, place);
+    }
+
+    /**
+     * Creates an empty object whose documents follow the {@linkplain ClassHistory histories} of this codec, as do those of its forks. It has
+     * an identity of its own. Kryo and Java serialization do not keep the histories, so use {@code create(type).merge(deserialized)}.
+     *
+     * @param <T> the class of the object
+     */
+    public <T extends Crdt<?, ?>> T create(CrdtType<T, ?, ?> type) {
+        return Copies.create(type, null, declaredChanges());
+    }
+
+    RowClasses rowClasses() {
+        RowClasses known = rowClasses;
+        if (known == null) {
+            known = new RowClasses(this);
+            rowClasses = known;
+        }
+        return known;
+    }
+
+    /**
      * Returns the state of an object as bytes for {@link #load} and {@link #mergeInto}. They are those of {@link #encode(CrdtType, Delta)}.
+     * For an object that is loaded, changed and stored repeatedly, use a {@link #column}.
      *
      * @throws IllegalArgumentException if the class of an application value is not registered
      * @throws org.crdt4j.error.LimitExceededException if the bytes would exceed the limits
@@ -224,12 +258,26 @@ public final class Codec {
     }
 
     @SuppressWarnings("unchecked") // the type and the delta come from one object
-    private <D extends Delta<D>> byte[] encodeAs(CrdtType<?, D, ?> type, Delta<?> delta) {
+    <D extends Delta<D>> byte[] encodeAs(CrdtType<?, D, ?> type, Delta<?> delta) {
         return encode(type, (D) delta);
     }
 
+    /** Encodes a row, and adds the classes of its values to the description that it had. */
+    @SuppressWarnings("unchecked") // the type and the state come from one object
+    <D extends Delta<D>> byte[] encodeRow(
+            CrdtType<?, D, ?> type,
+            Delta<?> state,
+            Row.@Nullable Writer writer,
+            boolean isFromSave,
+            RowClasses.Description described) {
+        Set<Integer> usedIds = new HashSet<>();
+        byte[] message = encode(type.name(), type.format(), (D) state, usedIds);
+        return new Row(writer, isFromSave, described.withOwn(usedIds), message).toBytes();
+    }
+
     /**
-     * Creates an object from saved bytes. It has an identity of its own and the system clock.
+     * Creates an object from saved bytes or from the row of a {@link Column}. It has an identity of its own, the system clock, and the
+     * histories of this codec.
      *
      * @param <T> the class of the object
      * @param type its type, for instance {@code AddWinsSet.type()}
@@ -238,36 +286,41 @@ public final class Codec {
      * @throws org.crdt4j.error.LimitExceededException if the bytes exceed the limits
      */
     public <T extends Crdt<?, ?>> T load(CrdtType<T, ?, ?> type, byte[] saved) {
-        return loadIn(ReplicaContext.forOneObject(), type, saved);
+        return load(type, parse(saved), null);
     }
 
     /**
-     * Like {@link #load(CrdtType, byte[])}, for the only writable copy. Its state does not grow with each load.
+     * Like {@link #load(CrdtType, byte[])}, with an identity that the application manages. A {@link #column} manages it for you.
      *
      * @param <T> the class of the object
      * @param identity the identity for its changes, under the conditions of {@link Mergeable#fork(ReplicaId)}
      */
     public <T extends Crdt<?, ?>> T load(CrdtType<T, ?, ?> type, byte[] saved, ReplicaId identity) {
-        return loadIn(ReplicaContext.forOneObject(identity), type, saved);
+        return load(type, parse(saved), Objects.requireNonNull(identity, "identity"));
     }
 
-    private <T extends Crdt<?, ?>> T loadIn(ReplicaContext context, CrdtType<T, ?, ?> type, byte[] saved) {
-        T object = type.create(context);
-        Copies.join(
-                (Crdt<?, ?>) object,
-                decode(type, Objects.requireNonNull(saved, "saved is null: create a new object instead")));
+    <T extends Crdt<?, ?>> T load(CrdtType<T, ?, ?> type, Row row, @Nullable ReplicaId identity) {
+        T object = Copies.create(type, identity, row.classes().declaredChanges());
+        Copies.joinStored(object, decode(type, row.message()));
         return object;
     }
 
+    private Row parse(byte[] saved) {
+        return Row.parse(Objects.requireNonNull(saved, "saved is null: create a new object instead"), rowClasses());
+    }
+
     /**
-     * Merges a saved copy or an encoded delta into an object. It refuses bytes as {@link #load(CrdtType, byte[])} does, and then changes
+     * Merges a saved copy, a row or an encoded delta into an object. It refuses bytes as {@link #load(CrdtType, byte[])} does, and then changes
      * nothing. It does not check the times of writes, as {@link #decode(CrdtType, byte[], HybridTimestamp)} does.
      *
      * @return whether the bytes had anything that the object lacked
+     * @throws org.crdt4j.error.DuplicateReplicaException as {@link Mergeable#merge} does
      */
     public boolean mergeInto(Mergeable<?> object, byte[] saved) {
         Crdt<?, ?> target = Copies.self(object);
-        return Copies.join(target, decode(object.crdtType(), saved));
+        Row row = parse(saved);
+        return Copies.mergeStored(
+                target, decode(object.crdtType(), row.message()), row.classes().declaredChanges());
     }
 
     /**
@@ -279,7 +332,7 @@ public final class Codec {
      * @throws org.crdt4j.error.LimitExceededException if the message would exceed the limits
      */
     public <T> byte[] encode(WireFormat<T> format, T value) {
-        return encode(null, format, value);
+        return encode(null, format, value, null);
     }
 
     /**
@@ -291,14 +344,15 @@ public final class Codec {
      * @throws org.crdt4j.error.LimitExceededException if the message would exceed the limits
      */
     public <D extends Delta<D>> byte[] encode(CrdtType<?, D, ?> type, D delta) {
-        return encode(type.name(), type.format(), delta);
+        return encode(type.name(), type.format(), delta, null);
     }
 
-    private <T> byte[] encode(@Nullable String name, WireFormat<T> format, T value) {
+    private <T> byte[] encode(@Nullable String name, WireFormat<T> format, T value, @Nullable Set<Integer> usedIds) {
         Objects.requireNonNull(format, "format");
         Objects.requireNonNull(value, "value");
         MessageWriter present = spare.getAndSet(null);
         MessageWriter out = present == null ? new MessageWriter(limits, classes) : present;
+        out.collectIdsIn(usedIds);
         if (name != null) {
             out.writeText(name);
         }

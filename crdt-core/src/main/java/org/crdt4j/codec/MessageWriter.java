@@ -2,11 +2,13 @@
 package org.crdt4j.codec;
 
 import java.util.Arrays;
+import java.util.Set;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Numbering;
+import org.jspecify.annotations.Nullable;
 
 /** Writes one message. */
 final class MessageWriter implements WireOutput {
@@ -54,6 +56,10 @@ final class MessageWriter implements WireOutput {
 
     void writeText(String text) {
         Text.write(text, bytes);
+    }
+
+    void collectIdsIn(@Nullable Set<Integer> ids) {
+        values.collectIdsIn(ids);
     }
 
     @Override

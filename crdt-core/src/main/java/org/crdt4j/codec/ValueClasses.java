@@ -277,7 +277,7 @@ final class ValueClasses {
             if (known == null) {
                 throw new IllegalStateException("has just been known: " + classOf(value));
             }
-            out.bytes().writeVarint(known.id());
+            out.writeId(known.id());
             int start = out.bytes().size();
             known.write(value, out);
             List<String> problems = known.problemsOf(value, isRegistered);

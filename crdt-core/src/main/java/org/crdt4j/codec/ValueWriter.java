@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import java.util.Set;
 import org.crdt4j.codec.Remainders.Remainder;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.LimitExceededException;
@@ -14,6 +15,7 @@ final class ValueWriter {
     private int depth;
     private boolean key;
     private boolean exact;
+    private @Nullable Set<Integer> usedIds;
 
     ValueWriter(ByteWriter bytes, ValueClasses classes) {
         this.bytes = bytes;
@@ -26,6 +28,19 @@ final class ValueWriter {
 
     ValueClasses classes() {
         return classes;
+    }
+
+    /** Sets the collection that gets the ids of the registered classes that are written; null for none. */
+    void collectIdsIn(@Nullable Set<Integer> ids) {
+        usedIds = ids;
+    }
+
+    /** Writes the id of the class of a value. */
+    void writeId(int id) {
+        if (usedIds != null) {
+            usedIds.add(id);
+        }
+        bytes.writeVarint(id);
     }
 
     /** Returns whether the current value has to equal its copies. */

@@ -13,6 +13,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotContents;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.EventRenaming;
@@ -364,6 +365,17 @@ public final class CountStore implements DotStore<CountStore>, Reissuable<CountS
                 action.accept(origin(index), get(index, EVENT));
             }
         }
+    }
+
+    @InternalApi
+    @Override
+    public void describeTo(DotContents contents) {
+        stream().forEach(entry -> {
+            if (entry.birth < entry.event) {
+                contents.addRun(entry.origin, entry.birth, entry.birth, null);
+            }
+            contents.add(new Dot(entry.origin, entry.event), entry.total);
+        });
     }
 
     @Override

@@ -4,6 +4,8 @@ package org.crdt4j.crdt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.platform.Logger;
@@ -30,15 +32,71 @@ public final class Copies {
                     "an object of type " + found + " cannot be merged into one of type " + expected);
         }
         checkStandalone(other);
-        join((Crdt<?, ?>) self(target), other.state());
+        Delta<?> state = other.state();
+        Clashes.checkMerge(self(target), state, Clashes.namedIdentityOf(other));
+        joinCopy(self(target), other, state);
         return self(target);
     }
 
     static <T extends Crdt<?, ?>> T fork(Mergeable<T> original, @Nullable ReplicaId identity) {
         Delta<?> state = self(original).state();
         T copy = original.crdtType().create(StandaloneContext.forCopyOf(original, identity));
-        join((Crdt<?, ?>) copy, state);
+        joinCopy(copy, self(original), state);
         return copy;
+    }
+
+    /* Histories and leases are no part of the state, so they are passed on here. */
+    private static void joinCopy(Crdt<?, ?> target, Crdt<?, ?> source, Delta<?> state) {
+        if (source instanceof CausalCrdt<?, ?> causal) {
+            adopt(target, causal.replicaContext().declaredChanges());
+        }
+        if (target instanceof Leasing leasing) {
+            CausalContext known = seenBy(target);
+            join(target, state);
+            leasing.continueLeases((Leasing) source, known);
+        } else {
+            join(target, state);
+        }
+    }
+
+    /** Creates an empty object with the histories of a codec, and with a random identity if none is given. */
+    public static <T extends Crdt<?, ?>> T create(
+            CrdtType<T, ?, ?> type, @Nullable ReplicaId identity, DeclaredChanges changes) {
+        StandaloneContext context = new StandaloneContext(identity);
+        context.adopt(changes);
+        return type.create(context);
+    }
+
+    /** Merges what a codec with some histories has decoded into an object of the application, and returns whether the state grew. */
+    public static boolean mergeStored(Crdt<?, ?> target, Delta<?> stored, DeclaredChanges changes) {
+        Clashes.checkMerge(target, stored, null);
+        adopt(target, changes);
+        return joinStored(target, stored);
+    }
+
+    /** Joins a state or delta of any age, and returns whether the state grew. */
+    public static boolean joinStored(Crdt<?, ?> target, Delta<?> stored) {
+        StandaloneContext context = StandaloneContext.of(target);
+        if (context == null || !(target instanceof Leasing leasing)) {
+            return join(target, stored);
+        }
+        CausalContext known = seenBy(target);
+        boolean grew = join(target, stored);
+        /* An object in use gets the renewals of its peers in this way, and they must count even if a peer's clock is behind. */
+        long skew = known.isEmpty() ? 0 : HybridClock.DEFAULT_MAX_SKEW.toMillis();
+        leasing.resumeLeases(stored, known, context.wallMillis() - skew);
+        return grew;
+    }
+
+    private static CausalContext seenBy(Crdt<?, ?> causal) {
+        return ((CausalCrdt<?, ?>) causal).replicaContext().context().snapshot();
+    }
+
+    private static void adopt(Crdt<?, ?> object, DeclaredChanges changes) {
+        StandaloneContext context = StandaloneContext.of(object);
+        if (context != null) {
+            context.adopt(changes);
+        }
     }
 
     /** Returns an object as the class that it is, after {@link #checkStandalone}. */
@@ -98,8 +156,8 @@ public final class Copies {
                             Logger.Level.WARNING,
                             "An object of type " + object.crdtType().name() + " has collected " + count + " identities."
                                     + " Each loaded, forked or deserialized copy that makes a change adds one."
-                                    + " If you hold the only writable copy, name its identity with"
-                                    + " codec.load(type, bytes, identity) or fork(identity). This is logged once for each class.");
+                                    + " Keep a stored object with codec.column(type, place), whose rows do not grow."
+                                    + " This is logged once for each class.");
         }
     }
 }

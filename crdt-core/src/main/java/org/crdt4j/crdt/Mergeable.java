@@ -15,13 +15,13 @@ import org.crdt4j.error.IncompatibleTypeException;
  * var madrid = dublin.fork();
  * dublin.add("milk");
  * madrid.merge(dublin);
- * byte[] column = codec.save(madrid);
- * AddWinsSet<String> loaded = codec.load(AddWinsSet.type(), column);
+ * byte[] saved = codec.save(madrid);
+ * AddWinsSet<String> loaded = codec.load(AddWinsSet.type(), saved);
  * }</pre>
  *
  * <p>An object records its changes under an <b>identity</b>. A new, forked, loaded or deserialized object has a random one of its own,
  * which is always safe. The identity enters the state with the object's first change, and stays there. An application that loads and
- * changes an object for each request should therefore {@linkplain #fork(ReplicaId) name the identity}.
+ * changes an object for each request should therefore keep it with {@code Codec.column}.
  *
  * <p>An object that is nested in a map or a document, or that belongs to a {@code Replica}, has no history of its own. Merging, forking,
  * saving or serializing it throws an {@link IllegalStateException}, and nothing changes.
@@ -44,6 +44,9 @@ public interface Mergeable<T extends Crdt<?, ?>> {
      * @param other the other copy, which keeps its value
      * @return this object, so that the method fits {@code Map.merge} and {@code Stream.collect}
      * @throws IncompatibleTypeException if the other object has another type, such as a sketch of another size; nothing changes then
+     * @throws org.crdt4j.error.DuplicateReplicaException if both objects write under one {@linkplain #fork(ReplicaId) named identity}, and
+     *     have different changes with the same number; nothing changes then. That cannot be seen once one of the two changes is removed or
+     *     overwritten, nor in a type that is no {@link CausalCrdt}, such as {@code PnCounter}
      */
     default T merge(T other) {
         return Copies.merge(this, Objects.requireNonNull(other, "other"));
@@ -58,8 +61,8 @@ public interface Mergeable<T extends Crdt<?, ?>> {
      * Returns an independent copy that makes its changes under a given identity, so that the state does not grow with each copy.
      *
      * <p>The copy must contain every change that was ever made to this object under that identity, and no other copy may write under it
-     * from now on. Otherwise a merge <b>loses changes</b>. Both conditions hold under the lock of a row, or for the owner of a key.
-     * Different objects may use the same identity if they are never merged with each other.
+     * from now on. Otherwise a merge <b>loses changes</b>. So does a merge of different objects that use the same identity.
+     * For stored objects, use {@code Codec.column}, which gives each its own.
      */
     default T fork(ReplicaId identity) {
         return Copies.fork(this, Objects.requireNonNull(identity, "identity"));

@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotContents;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
@@ -84,6 +85,13 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
     public void forEachDot(DotConsumer action) {
         adds.forEachDot(action);
         removes.forEachDot(action);
+    }
+
+    @InternalApi
+    @Override
+    public void describeTo(DotContents contents) {
+        contents.addUnder("adds", adds);
+        contents.addUnder("removes", removes);
     }
 
     @Override

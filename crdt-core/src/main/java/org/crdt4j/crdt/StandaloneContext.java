@@ -33,6 +33,9 @@ final class StandaloneContext implements ReplicaContext {
     /* A random identity is drawn on first use, since many copies are only read or merged. */
     private @Nullable ReplicaId replica;
 
+    private final boolean isNamed;
+    private DeclaredChanges changes = DeclaredChanges.NONE;
+
     /* The source of event numbers in a SharedContext, or null if this object numbers its events alone. */
     private final @Nullable EventBlocks blocks;
 
@@ -45,6 +48,7 @@ final class StandaloneContext implements ReplicaContext {
             @Nullable ReplicaId replica, HybridClock clock, LongSupplier ticker, @Nullable EventBlocks blocks) {
         this.seen = new MutableCausalContext();
         this.replica = replica;
+        this.isNamed = replica != null;
         this.clock = clock;
         this.ticker = ticker;
         this.blocks = blocks;
@@ -52,9 +56,39 @@ final class StandaloneContext implements ReplicaContext {
 
     /** Returns the context for a copy of an object. It has the clocks of the original, unless the application has implemented its context. */
     static StandaloneContext forCopyOf(Object original, @Nullable ReplicaId replica) {
-        return original instanceof CausalCrdt<?, ?> causal && causal.replicaContext() instanceof StandaloneContext its
-                ? new StandaloneContext(replica, its.clock, its.ticker, null)
-                : new StandaloneContext(replica);
+        StandaloneContext its = of(original);
+        return its == null
+                ? new StandaloneContext(replica)
+                : new StandaloneContext(replica, its.clock, its.ticker, null);
+    }
+
+    /** Returns the context of a causal object, unless the application has implemented it. */
+    static @Nullable StandaloneContext of(Object object) {
+        return object instanceof CausalCrdt<?, ?> causal && causal.replicaContext() instanceof StandaloneContext its
+                ? its
+                : null;
+    }
+
+    /** Returns the identity if it was given, and null if it is a random one of this object. */
+    @Nullable
+    ReplicaId namedIdentity() {
+        return isNamed ? replica : null;
+    }
+
+    long wallMillis() {
+        return clock.wallMillis();
+    }
+
+    /** Takes the histories of a codec, unless this context has some already. */
+    void adopt(DeclaredChanges ofCodec) {
+        if (changes.equals(DeclaredChanges.NONE)) {
+            changes = ofCodec;
+        }
+    }
+
+    @Override
+    public DeclaredChanges declaredChanges() {
+        return changes;
     }
 
     /** Returns a context that has seen nothing, and shares the identity, the clocks and the event numbers with this one. */

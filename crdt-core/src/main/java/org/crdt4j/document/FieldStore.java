@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotContents;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
@@ -62,6 +63,12 @@ public record FieldStore(Kind kind, DotStore<?> content)
     @Override
     public void forEachDot(DotConsumer action) {
         content.forEachDot(action);
+    }
+
+    @InternalApi
+    @Override
+    public void describeTo(DotContents contents) {
+        content.describeTo(contents);
     }
 
     @Override

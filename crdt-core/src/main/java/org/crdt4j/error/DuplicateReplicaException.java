@@ -3,7 +3,7 @@ package org.crdt4j.error;
 
 /**
  * Thrown if two replicas use the same identity, or if a replica has lost events that it had already sent, as with a restored backup. The
- * message says what to do.
+ * message says what to do. The merge of two plain objects throws it if they have made different changes under one identity.
  *
  * <p>A replica whose storage was restored unnoticed gives its new writes the numbers of the lost writes, which only its peers still have.
  * It normally repairs that by moving the new writes to a new identity. It cannot move them, and refuses all peers, if it has dropped a

@@ -121,7 +121,7 @@ final class Formats {
 
     private static Crdt<?, ?> create(CrdtType<?, ?, ?> type, Delta<?> state) {
         Crdt<?, ?> object = type.create(ReplicaContext.forOneObject());
-        Copies.join(object, state);
+        Copies.joinStored(object, state);
         return object;
     }
 

@@ -6,7 +6,9 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +76,54 @@ public final class Contents {
     /** Returns a key for a hash table, which equals the keys of the values with the same content. */
     public static Object keyOf(@Nullable Object value) {
         return value instanceof String || value instanceof Integer ? value : new Key(value, 0);
+    }
+
+    /** Returns whether {@link #areSame} can recognise a copy of a value. It cannot if a part has hidden state and no {@code equals}. */
+    public static boolean isComparable(@Nullable Object value) {
+        return isComparable(value, Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    private static boolean isComparable(@Nullable Object value, Set<Object> enclosing) {
+        if (value == null) {
+            return true;
+        }
+        Parts parts = PARTS.get(value.getClass());
+        boolean hasElements = !parts.isRecord && isContainer(value);
+        if (!(hasElements || parts.areAll || hasEquals(value.getClass()))
+                || enclosing.size() >= MAX_DEPTH
+                || !enclosing.add(value)) {
+            return false;
+        }
+        boolean areAllComparable = hasElements
+                ? elementsOf(value).stream().allMatch(element -> isComparable(element, enclosing))
+                : parts.readers.stream().allMatch(reader -> isComparable(reader.apply(value), enclosing));
+        enclosing.remove(value);
+        return areAllComparable;
+    }
+
+    private static boolean hasEquals(Class<?> type) {
+        try {
+            return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
+        } catch (NoSuchMethodException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /* An array of primitives has no elements that are objects. */
+    private static Collection<?> elementsOf(Object container) {
+        if (container instanceof Optional<?> optional) {
+            return optional.isPresent() ? List.of(optional.get()) : List.of();
+        }
+        if (container instanceof Map<?, ?> map) {
+            return map.entrySet();
+        }
+        if (container instanceof Map.Entry<?, ?> entry) {
+            return Arrays.asList(entry.getKey(), entry.getValue());
+        }
+        if (container instanceof Object[] array) {
+            return Arrays.asList(array);
+        }
+        return container instanceof Collection<?> elements ? elements : List.of();
     }
 
     private static boolean areSame(@Nullable Object one, @Nullable Object other, int depth) {

@@ -19,6 +19,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotContents;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
@@ -30,6 +31,7 @@ import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Revival;
+import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.Survivors;
 import org.crdt4j.causality.Versions;
 import org.crdt4j.crdt.LogEntry;
@@ -200,6 +202,12 @@ public final class LogStore<E> implements DotStore<LogStore<E>>, Reissuable<LogS
     @Override
     public void forEachDot(DotConsumer action) {
         entries.forEach((dot, entry) -> action.accept(dot.replica(), dot.counter()));
+    }
+
+    @InternalApi
+    @Override
+    public void describeTo(DotContents contents) {
+        entries.forEach((dot, entry) -> contents.add(dot, new Stamped<>(entry.time(), entry.item())));
     }
 
     /**

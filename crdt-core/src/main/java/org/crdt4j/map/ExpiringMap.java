@@ -26,8 +26,10 @@ import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.LastWriterWinsCrdt;
+import org.crdt4j.crdt.Leasing;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.RegisterChange;
@@ -50,16 +52,20 @@ import org.jspecify.annotations.Nullable;
  * <p><b>The merge.</b> Each write has a time and a dot, which is its unique name, and replaces the writes of its key that its author had
  * seen. {@link DotFun#join} keeps the writes that neither side has replaced, and
  * {@link LastWriterWins#newest} selects the one that is shown. Each copy measures the leases itself, from the moment at
- * which it receives or loads a write.
+ * which it receives a write.
  *
  * <p>An entry <b>expires</b> at a replica when no newer write of its key has arrived there for the duration of the lease, measured by the
- * replica's own monotonic clock. Clocks are never compared. The entries of a disconnected owner expire at each of the other replicas at its
+ * replica's own monotonic clock. That needs no comparison of clocks. The entries of a disconnected owner expire at each of the other replicas at its
  * own time, and return with the first renewal that arrives. Expiry does not change the state, is not sent, and is not visible to other
  * replicas. For this object <b>time passes only in {@link #expire}</b>, so the visible value and the reported changes always agree: call it
  * as often as expiry has to be detected. An object that sees an entry for the first time gives it a whole lease. A {@code Replica} with a node
  * lets time pass by itself, and removes what has expired.
  * Leases do not run while a machine is suspended, since no renewal can reach it. After it resumes, an owner that has left meanwhile stays
  * visible for the rest of the lease, and an active owner has that long to renew.
+ *
+ * <p><b>Copies of a plain map</b> do not renew its entries. After {@code fork} and {@code merge}, a new entry has the rest of its lease. Bytes
+ * hold only the time of each write, so a map that is loaded or deserialized compares that with its wall clock. So does {@code
+ * Codec.mergeInto}, which allows a sender's clock to be a minute behind, unless this map is new.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Putting, renewing, removing, and joining a delta of one key take O(log
  * n); {@link #expire} and {@link #removeExpired} take O(log n) for each expired entry; joining a whole state takes O(keys of both). An
@@ -73,7 +79,7 @@ import org.jspecify.annotations.Nullable;
 @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 @SuppressWarnings("serial") // the serial form is written, and no field
 public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, MapChange<K, RegisterChange<V>>>
-        implements Mergeable<ExpiringMap<K, V>>, SerializableObject {
+        implements Mergeable<ExpiringMap<K, V>>, SerializableObject, Leasing {
 
     /* The state and its join are those of a last-writer-wins map. A watch belongs to the newest write of a key and starts with it; it is
      * not part of the state. An entry is visible unless the watch of this very write has expired. Watches of superseded writes stay in the
@@ -460,6 +466,61 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         return this;
     }
 
+    @InternalApi
+    @Override
+    public void resumeLeases(Delta<?> stored, DotCover known, long nowMillis) {
+        for (Object key : ((DotMap<?, ?>) ((Causal<?>) stored).store()).keys()) {
+            Watch<K> watch = watches.get(key);
+            if (watch != null && isNew(watch, known)) {
+                DotFun<Stamped<Leased<V>>> writes = store().get(key);
+                long lease =
+                        LastWriterWins.value(writes).map(Leased::leaseMillis).orElse(0L);
+                long passed = Math.min(
+                        lease, nowMillis - LastWriterWins.latest(writes).millis());
+                if (passed > 0) {
+                    restart(watch, watch.deadline - passed * NANOS_PER_MILLI);
+                }
+            }
+        }
+    }
+
+    @InternalApi
+    @Override
+    public void continueLeases(Leasing other, DotCover known) {
+        ExpiringMap<?, ?> source = (ExpiringMap<?, ?>) other;
+        RegisterChange.Collector<K, V> changes = new RegisterChange.Collector<>();
+        for (Watch<?> theirs : source.watches.values()) {
+            Watch<K> watch = watches.get(theirs.key);
+            if (watch == null || !watch.write.equals(theirs.write) || !isNew(watch, known)) {
+                continue;
+            }
+            if (theirs.expired) {
+                end(watch, changes);
+            } else {
+                long rest = theirs.deadline - source.replicaContext().monotonicNanos();
+                restart(watch, replicaContext().monotonicNanos() + rest);
+            }
+        }
+        report(changes.change());
+    }
+
+    @InternalApi
+    @Override
+    public void hideEnded() {
+        unreported.addAll(hideExpired(replicaContext().monotonicNanos()));
+    }
+
+    private static boolean isNew(Watch<?> watch, DotCover known) {
+        return !known.covers(watch.write.replica(), watch.write.counter());
+    }
+
+    private void restart(Watch<K> watch, long deadline) {
+        Watch<K> restarted = new Watch<>(watch.key, watch.write, deadline);
+        watches.put(watch.key, restarted);
+        queue.add(restarted);
+        dropOutdated();
+    }
+
     private void watchExisting() {
         if (!allWatched) {
             store().forEach(this::watch);
@@ -484,19 +545,25 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         RegisterChange.Collector<K, V> changes = new RegisterChange.Collector<>();
         for (Watch<K> next = queue.peek(); next != null && next.deadline - now <= 0; next = queue.peek()) {
             queue.remove();
-            DotFun<Stamped<Leased<V>>> writes = store().get(next.key);
-            Optional<V> was = shown(next.key, writes);
-            if (watches.get(next.key) == next) {
-                next.expired = true;
-                if (was.isPresent() && isExpired(next.key, writes)) {
-                    gone.add(next.key);
-                    hide(next.key, DotSet.of(next.write));
-                    changes.put(next.key, RegisterChange.between(was, Optional.empty(), List.of()));
-                }
+            if (watches.get(next.key) == next && end(next, changes)) {
+                gone.add(next.key);
             }
         }
         report(changes.change());
         return gone;
+    }
+
+    /* Ends the lease of a key's present watch, and returns whether that has hidden an entry. */
+    private boolean end(Watch<K> watch, RegisterChange.Collector<K, V> changes) {
+        DotFun<Stamped<Leased<V>>> writes = store().get(watch.key);
+        Optional<V> was = shown(watch.key, writes);
+        watch.expired = true;
+        if (was.isEmpty() || !isExpired(watch.key, writes)) {
+            return false;
+        }
+        hide(watch.key, DotSet.of(watch.write));
+        changes.put(watch.key, RegisterChange.between(was, Optional.empty(), List.of()));
+        return true;
     }
 
     /* also drops the watches of keys that an observed remove has taken away */

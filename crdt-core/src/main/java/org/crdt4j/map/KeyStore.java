@@ -4,6 +4,7 @@ package org.crdt4j.map;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotContents;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
@@ -55,6 +56,13 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
     public void forEachDot(DotConsumer action) {
         alive.forEachDot(action);
         child.forEachDot(action);
+    }
+
+    @InternalApi
+    @Override
+    public void describeTo(DotContents contents) {
+        alive.describeTo(contents);
+        child.describeTo(contents);
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotContents;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
@@ -79,6 +80,13 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
     public void forEachDot(DotConsumer action) {
         text.forEachDot(action);
         marks.forEachDot(action);
+    }
+
+    @InternalApi
+    @Override
+    public void describeTo(DotContents contents) {
+        text.describeTo(contents);
+        marks.describeTo(contents);
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotContents;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.EventRenaming;
@@ -367,6 +368,16 @@ public final class SequenceStore implements DotStore<SequenceStore>, Reissuable<
             }
         }
         elements().spans().forEach(span -> action.acceptRun(span.origin(), span.first(), span.last()));
+    }
+
+    @InternalApi
+    @Override
+    public void describeTo(DotContents contents) {
+        for (Span span : all().spans()) {
+            Object units = span.units();
+            contents.addRun(
+                    span.origin(), span.first(), span.last(), units == null ? null : index -> Array.get(units, index));
+        }
     }
 
     @Override

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.crdt;
+
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.DotCover;
+
+/** A plain object that measures leases outside of its state. A copy of the state alone would begin them again. */
+@InternalApi
+public interface Leasing {
+
+    /**
+     * Counts the leases of stored entries, which were just joined, from the times of their writes.
+     *
+     * @param known the writes that this object had before, whose leases stay as they are
+     */
+    void resumeLeases(Delta<?> stored, DotCover known, long nowMillis);
+
+    /**
+     * Gives the entries of another object of this type, which was just joined, the rest of the leases that they have there.
+     *
+     * @param known the writes that this object had before, whose leases stay as they are
+     */
+    void continueLeases(Leasing other, DotCover known);
+
+    /** Hides the entries whose lease has ended. The application still gets their keys when it asks for the expired ones. */
+    void hideEnded();
+}
