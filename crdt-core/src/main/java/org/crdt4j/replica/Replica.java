@@ -216,6 +216,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         restore(builder.storage);
         expiry.opened(builder.maxSkew);
         state.takeLateChanges(); // they were reported when they arrived
+        journal.snapshots.opened();
     }
 
     /* The parts that receive and make messages. They hold no data, only the progress of exchanges, so an idle replica needs none of them. */
@@ -705,21 +706,16 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /**
      * Stores the whole state as a snapshot, which replaces the records of single events. The replica does this automatically when the
-     * records have grown, a portion with each update. This method writes all of it; other threads can change the replica between portions.
+     * records have grown. Call it to free the space of deleted data at once; other threads can change the replica meanwhile.
      *
      * @throws org.crdt4j.error.LimitExceededException if the storage only accepts whole snapshots and this one would exceed 2 GiB; the
      * records stay
      */
     public void checkpoint() {
-        boolean complete = false;
-        while (!complete) {
-            complete = advanceCheckpoint();
-            journal.force(); // lets the storage write the portion while no other thread waits for this one
-        }
-        journal.settle();
+        journal.snapshots.writeNew(replicaLock::checkReady);
     }
 
-    /** Writes a portion of a snapshot; returns whether it is complete. */
+    /** Writes a portion of a snapshot; returns whether it is complete. For tests. */
     boolean advanceCheckpoint() {
         journal.workAll();
         synchronized (lock) {
@@ -901,10 +897,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Returns why the storage has failed, if it has. The replica can then still be read, but makes no changes and neither receives nor creates
-     * messages until it is reopened.
+     * Returns why the storage has failed, or why an update could not be completed, as after an {@link OutOfMemoryError}. The replica can then
+     * still be read, but makes no changes and neither receives nor creates messages until it is reopened.
      *
-     * @return the reason; empty if the storage has not failed
+     * @return the reason; empty if neither has happened
      */
     public Optional<String> storageFailure() {
         return journal.failure();
@@ -947,7 +943,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         }
     }
 
-    /** Closes the storage. Handles can still be read. Closing twice has no effect. */
+    /** Completes a snapshot that is due, and closes the storage. Handles can still be read. Closing twice has no effect. */
     @Override
     public void close() {
         replicaLock.close(() -> {

@@ -25,7 +25,8 @@ public interface SnapshotWriter extends AutoCloseable {
     }
 
     /**
-     * Runs the encoding of a large object for this snapshot. A storage with its own thread runs it there, so that no update has to. Unlike the other
+     * Runs work that continues this snapshot, and that calls the other methods. A storage with its own thread runs it there. By default, the
+     * update that has begun the snapshot completes it, while other threads go on. Unlike the other
      * methods, this one may be called by any thread at any time.
      *
      * @param work must be run, now or later; it throws nothing

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 
 /**
  * Stores the data of a replica. Every event is appended before it is sent or reported.
@@ -86,6 +87,18 @@ public interface Storage extends AutoCloseable {
      */
     default boolean mayBeEarlier() {
         return false;
+    }
+
+    /** {@return whether reading fails if a record is missing between two others} */
+    @InternalApi
+    default boolean detectsMissingRecords() {
+        return false;
+    }
+
+    /** {@return how many further bytes fit into the storage, as far as that is known} */
+    @InternalApi
+    default long freeBytes() {
+        return Long.MAX_VALUE;
     }
 
     /** Appends a record. It is durable once this method or a later {@link #force} has returned. */

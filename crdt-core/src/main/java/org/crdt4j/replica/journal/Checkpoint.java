@@ -66,7 +66,8 @@ public final class Checkpoint {
     private int objects;
     private boolean complete;
     private boolean lacksValues;
-    private long bytes;
+    private long recordBytesInPortion;
+    private volatile long dataBytes;
 
     Checkpoint(ReplicaState state, Assemblies assemblies) {
         this.state = state;
@@ -102,6 +103,7 @@ public final class Checkpoint {
     /** Adds a record that was stored in the meantime. */
     void add(byte[] record) {
         portion.putCopy(RECORD, record);
+        recordBytesInPortion += PART_HEADER_BYTES + record.length;
     }
 
     /** Returns the next portion: the queued records, and at least twice as many bytes of objects, so that the snapshot outpaces new records. */
@@ -172,7 +174,7 @@ public final class Checkpoint {
     private boolean putShort(ObjectEntry<?, ?, ?> entry) {
         try {
             putRow(entry.row(VersionVector.empty(), partCodec), entry.floor(), portion);
-        } catch (RuntimeException tooLargeOrWorse) {
+        } catch (Exception tooLargeOrWorse) {
             return false;
         }
         count(entry.floor());
@@ -197,18 +199,23 @@ public final class Checkpoint {
     }
 
     private void putWholeOrInPieces(ObjectEntry<?, ?, ?> entry, VersionVector floor, Supplier<PendingParts> made) {
+        PendingParts whole;
         try {
-            portion.putAll(made.get());
-            count(floor);
-        } catch (RuntimeException tooLargeOrWorse) {
+            whole = made.get();
+        } catch (Exception | OutOfMemoryError tooLargeOrWorse) { // pieces need much less heap than one row
             putInPieces(entry);
+            return;
         }
+        portion.putAll(whole);
+        count(floor);
     }
 
-    /** Returns the work that {@link #next} waits for, which needs no lock of the replica; null if there is none. Thread-safe. */
-    @Nullable
-    LargePart awaited() {
-        return large;
+    /** Does the work that {@link #next} waits for, if there is any. It needs no lock of the replica. Thread-safe. */
+    void prepare() {
+        LargePart awaited = large;
+        if (awaited != null) {
+            awaited.await();
+        }
     }
 
     /* everything that can be encoded is stored */
@@ -244,8 +251,10 @@ public final class Checkpoint {
         complete = true;
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // it is written under the replica's lock
     private List<byte[]> taken() {
-        bytes += portion.size();
+        dataBytes += portion.size() - recordBytesInPortion;
+        recordBytesInPortion = 0;
         return portion.take();
     }
 
@@ -259,7 +268,8 @@ public final class Checkpoint {
         return complete;
     }
 
-    long bytes() {
-        return bytes;
+    /** Returns the size of the portions so far, without the records in them. Thread-safe. */
+    long dataBytes() {
+        return dataBytes;
     }
 }

@@ -10,6 +10,8 @@ import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Limits;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.SnapshotWriter;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.large.Assemblies;
@@ -28,21 +30,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Journal implements Upkeep {
 
-    private static final long MIN_RECORD_BYTES = 1 << 20;
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     /* few, so that a record stays below any limit on messages */
     private static final int OPENINGS_PER_RECORD = 4;
+
+    /** The monitor of the replica's lock. It is created here, since a snapshot takes it on the thread of the storage. */
+    public final Object lock = new Object();
+
+    public final SnapshotDriver snapshots = new SnapshotDriver(this);
+    final StoredSizes sizes = new StoredSizes();
 
     private final ReplicaState state;
     private final Assemblies assemblies;
     private final Storage storage;
     private final boolean keepsNothing;
     private @Nullable FieldOrders fieldOrders;
-    private long recordBytes;
-    private long snapshotBytes;
     private volatile @Nullable Checkpoint checkpoint;
     private volatile @Nullable SnapshotWriter writer;
     private volatile @Nullable SnapshotWriter completed;
+    private volatile @Nullable SnapshotWriter settled;
+
+    private long snapshotsCompleted;
 
     /* whether the records must be replaced, since they belong to another identity */
     private boolean isNeeded;
@@ -106,7 +115,7 @@ public final class Journal implements Upkeep {
         guarded(() -> {
             byte[] bytes = record.get();
             storage.append(bytes);
-            recordBytes += bytes.length;
+            sizes.addRecord(bytes);
             Checkpoint current = checkpoint;
             if (current != null) {
                 current.add(bytes);
@@ -177,15 +186,31 @@ public final class Journal implements Upkeep {
         return fieldOrders;
     }
 
-    /** Continues with the sizes that the storage had when it was opened. */
-    void resume(long snapshotSize, long recordsSize) {
-        snapshotBytes = snapshotSize;
-        recordBytes = recordsSize;
+    /** Returns a number that grows with each record. */
+    public long appended() {
+        return sizes.appended();
+    }
+
+    long snapshotsCompleted() {
+        return snapshotsCompleted;
+    }
+
+    /** Returns the snapshot in progress, if any. Thread-safe. */
+    @Nullable
+    Checkpoint running() {
+        return checkpoint;
+    }
+
+    /** Returns the size that the snapshot in progress, or else the next one, can reach. */
+    long roomForSnapshot() {
+        Checkpoint current = checkpoint;
+        long free = storage.freeBytes();
+        return current == null ? free : Math.max(free, free + current.dataBytes());
     }
 
     /** Whether a snapshot is in progress, or the records have outgrown the last one and exceed a mebibyte. */
     boolean isDue() {
-        return checkpoint != null || recordBytes > Math.max(MIN_RECORD_BYTES, 2 * snapshotBytes);
+        return checkpoint != null || sizes.isSnapshotDue();
     }
 
     /**
@@ -193,16 +218,28 @@ public final class Journal implements Upkeep {
      * lacks a value, the records stay and the next attempt is delayed.
      */
     public boolean advance() {
+        return advanceWithin(Long.MAX_VALUE);
+    }
+
+    /** Like {@link #advance}, but gives the snapshot up before it exceeds a size. */
+    boolean advanceWithin(long room) {
         if (keepsNothing) {
             return true;
         }
         Checkpoint current = checkpoint == null ? begin() : checkpoint;
         checkpoint = current;
-        return keep(current, portion(current));
+        List<byte[]> portion = portion(current);
+        if (current.dataBytes() > room) {
+            giveUp();
+            sizes.snapshotLacksRoom();
+            throw new LimitExceededException(storage + " has no room for a snapshot: enlarge it, or delete data");
+        }
+        return keep(current, portion);
     }
 
     private Checkpoint begin() {
         Checkpoint begun = new Checkpoint(state, assemblies);
+        sizes.snapshotBegun();
         fieldOrders().records(state.codec()).forEach(begun::add);
         if (!keepsNothing) {
             recordsOf(state.foreignClasses().all()).forEach(begun::add);
@@ -224,32 +261,12 @@ public final class Journal implements Upkeep {
         return state.codec().encode(MessageFormat.INSTANCE, alone);
     }
 
-    /**
-     * Does the work of the current snapshot that needs no lock of the replica.
-     *
-     * @param mayDefer whether another thread can be expected to do it
-     */
-    public void work(boolean mayDefer) {
-        Checkpoint current = checkpoint;
-        LargePart awaited = current == null ? null : current.awaited();
-        if (awaited == null) {
-            return;
-        }
-        SnapshotWriter begun = writer; // briefly null while the first portion is written
-        if (!mayDefer) {
-            awaited.make();
-        } else if (begun != null && awaited.pass()) {
-            begun.execute(awaited::make);
-        }
-    }
-
     /** Returns when the next portion, or the first one, can be written without waiting; does the necessary work itself. */
     public void workAll() {
         Checkpoint current = checkpoint;
-        LargePart awaited = current == null ? null : current.awaited();
-        if (awaited != null) {
-            awaited.await();
-        } else if (current == null && !failed) {
+        if (current != null) {
+            current.prepare();
+        } else if (!failed) {
             settle();
         }
     }
@@ -267,11 +284,43 @@ public final class Journal implements Upkeep {
     /* an update need not wait for a busy storage; a thread that receives messages does, so that the snapshot keeps up */
     private void advanceIfDue(boolean mayDefer) {
         if (isDue() && isStorageReady(mayDefer)) {
-            try {
-                advance();
-            } catch (LimitExceededException refusal) { // nothing is lost: the records are still there
-                state.counters().refused(refusal);
+            boolean isNew = checkpoint == null;
+            tryToAdvance();
+            Checkpoint current = checkpoint;
+            if (isNew && current != null) {
+                snapshots.begun(current, Objects.requireNonNull(writer));
             }
+        }
+    }
+
+    /** Like {@link #advance}, for a snapshot that the application has not asked for. It throws only if the storage has failed. */
+    void tryToAdvance() {
+        try {
+            advance();
+        } catch (LimitExceededException refusal) { // nothing is lost: the records are still there
+            state.counters().refused(refusal);
+        } catch (Throwable failure) {
+            if (failed) {
+                throw failure;
+            }
+            giveUp();
+            logUnwritten(failure);
+        }
+    }
+
+    static void logUnwritten(Throwable failure) {
+        LOGGER.log(Level.WARNING, "a snapshot could not be written; the storage keeps all changes as records", failure);
+    }
+
+    /** Whether a complete snapshot is still being written to the disk. Thread-safe. */
+    boolean isSettling() {
+        SnapshotWriter last = completed;
+        if (last == null || last == settled) {
+            return false;
+        }
+        synchronized (lock) {
+            settled = last.isReady() ? last : null;
+            return settled == null;
         }
     }
 
@@ -354,8 +403,8 @@ public final class Journal implements Upkeep {
         completed = snapshot;
         writer = null;
         checkpoint = null;
-        snapshotBytes = made.bytes();
-        recordBytes = 0;
+        sizes.snapshotCompleted(made.dataBytes());
+        snapshotsCompleted++;
     }
 
     /* a snapshot for which there is no room is no failure of the storage: the records are still there */
@@ -379,13 +428,12 @@ public final class Journal implements Upkeep {
         try (SnapshotWriter transcript = storage.beginSnapshot()) {
             long length = new StoredStateCopy(state, transcript).write(storage);
             transcript.complete();
-            snapshotBytes = length;
-            recordBytes = 0;
+            sizes.snapshotCompleted(length);
         }
     }
 
     private void giveUp() {
-        snapshotBytes = Math.max(snapshotBytes, recordBytes);
+        sizes.snapshotGivenUp();
         checkpoint = null;
         SnapshotWriter begun = writer;
         if (begun != null) {
@@ -394,10 +442,13 @@ public final class Journal implements Upkeep {
         }
     }
 
-    /** Closes the storage. An incomplete snapshot is discarded; the records remain. */
+    /** Completes a snapshot that is due, and closes the storage. The caller must not hold the replica's lock. */
     public void close() {
         try {
-            giveUp();
+            snapshots.finishIfDue();
+            synchronized (lock) {
+                giveUp();
+            }
         } finally {
             storage.close();
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.journal;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -10,13 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** A part of a snapshot that is slow to encode. It is encoded without the replica's lock, so that changes can continue. Thread-safe. */
 final class LargePart {
 
-    /* For this many local changes, the work is left to the threads that receive messages. They have to do it, which slows them to the speed of
-     * the snapshot. */
-    private static final int MAX_DEFERRED_CHANGES = 200;
-
     private final Supplier<PendingParts> encoder;
     private final Consumer<Supplier<PendingParts>> taker;
-    private final AtomicInteger passed = new AtomicInteger();
     private final ReentrantLock making = new ReentrantLock();
     private volatile @Nullable Supplier<PendingParts> outcome;
 
@@ -31,25 +25,9 @@ final class LargePart {
         this.taker = taker;
     }
 
-    /** Encodes the part, unless another thread is doing that. */
-    void make() {
-        if (making.tryLock()) {
-            makeAndUnlock();
-        }
-    }
-
-    /** Counts a local change; returns true, once, when the work can no longer be left to other threads. */
-    boolean pass() {
-        return passed.getAndIncrement() == MAX_DEFERRED_CHANGES;
-    }
-
     /** Returns when this or another thread has encoded the part. */
     void await() {
         making.lock();
-        makeAndUnlock();
-    }
-
-    private void makeAndUnlock() {
         try {
             if (outcome == null) {
                 outcome = made();
@@ -63,7 +41,7 @@ final class LargePart {
         try {
             PendingParts parts = encoder.get();
             return () -> parts;
-        } catch (RuntimeException | Error failure) { // rethrown when the part is added to the snapshot
+        } catch (Throwable failure) { // rethrown when the part is added to the snapshot
             return () -> {
                 throw failure;
             };

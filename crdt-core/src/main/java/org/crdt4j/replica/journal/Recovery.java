@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.journal;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -20,6 +19,8 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.large.WholeRow;
@@ -105,6 +106,8 @@ public final class Recovery {
                     in.readBytes());
         }
     };
+
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
     private static final String SNAPSHOT = "the snapshot";
     private static final String REMEDY =
@@ -221,36 +224,56 @@ public final class Recovery {
 
     /* returns the identity that the storage had */
     private ReplicaId restore(SnapshotReader stored, Storage storage, Journal journal) {
-        ReplicaId before;
-        try (SnapshotReader snapshot = stored) {
-            before = restore(snapshot, journal.fieldOrders());
+        WriterEvents events;
+        try {
+            events = restoreSnapshot(stored, storage, journal);
         } catch (CorruptDataException damage) {
             throw damaged(SNAPSHOT, damage);
         }
-        boolean mine = before.equals(state.id());
         long[] records = new long[1];
-        long[] recordBytes = new long[1];
         storage.readRecords(record -> {
             records[0]++;
-            recordBytes[0] += record.length;
             try {
-                restoreRecord(record, mine, journal.fieldOrders());
+                restoreRecord(record, events, journal);
             } catch (CorruptDataException damage) {
                 throw damaged("record " + records[0] + " of " + count(storage), damage);
             }
         });
         unreadable.restored();
         assemblies.clear(); // incomplete rows are requested again
-        journal.resume(stored.bytes(), recordBytes[0]);
-        return before;
+        if (events.gaps() > 0) {
+            state.history().recent().clear(); // a peer would wait for the events that these pushes build on
+            LOGGER.log(
+                    Level.INFO,
+                    "{0} has the event numbers of {1} failed updates, whose changes were never stored. All other changes are restored",
+                    storage,
+                    events.gaps());
+        }
+        return events.writer();
     }
 
     /* the objects are restored before the version: dots that it covers and an object lacks would count as removed */
-    private ReplicaId restore(SnapshotReader snapshot, FieldOrders fieldOrders) {
-        Head head = head(state.codec(), snapshot);
-        state.identity().setStored(head.id);
-        boolean mine = head.id.equals(state.id());
-        List<byte[]> meanwhile = new ArrayList<>();
+    private WriterEvents restoreSnapshot(SnapshotReader stored, Storage storage, Journal journal) {
+        RecordsInSnapshot meanwhile = new RecordsInSnapshot();
+        Head head;
+        End end;
+        try (SnapshotReader snapshot = stored) {
+            head = head(state.codec(), snapshot);
+            state.identity().setStored(head.id);
+            end = restoreObjects(snapshot, head, meanwhile);
+        }
+        WriterEvents events = new WriterEvents(state, head.id, storage.detectsMissingRecords());
+        restore(head.mark, events.areOwn());
+        meanwhile.forEach(storage, record -> restoreRecord(record, events, journal));
+        state.received().raiseFloor(state.received().floor().join(end.floor));
+        state.received().emptiedBy(end.emptiedBy);
+        end.events.forEach(state.history().atomic()::add);
+        state.visibility().publish();
+        journal.sizes.snapshotRead(stored.bytes() - meanwhile.bytes());
+        return events;
+    }
+
+    private End restoreObjects(SnapshotReader snapshot, Head head, RecordsInSnapshot meanwhile) {
         int objects = 0;
         int kind = snapshot.next();
         while (kind != Checkpoint.END) {
@@ -276,13 +299,7 @@ public final class Recovery {
             throw WireInput.corrupt(
                     end.objects + " objects are declared, but there are " + objects + ", or more behind them");
         }
-        restore(head.mark, mine);
-        meanwhile.forEach(record -> restoreRecord(record, mine, fieldOrders));
-        state.received().raiseFloor(state.received().floor().join(end.floor));
-        state.received().emptiedBy(end.emptiedBy);
-        end.events.forEach(state.history().atomic()::add);
-        state.visibility().publish();
-        return head.id;
+        return end;
     }
 
     /* An unreadable object is forwarded as it is stored. Peers then need to know which events were seen here but are not in it. */
@@ -296,8 +313,11 @@ public final class Recovery {
                 : object;
     }
 
-    private void restoreRecord(byte[] record, boolean mine, FieldOrders fieldOrders) {
+    private void restoreRecord(byte[] record, WriterEvents events, Journal journal) {
+        journal.sizes.addRecord(record);
         Message message = state.codec().decode(MessageFormat.INSTANCE, record);
+        boolean mine = events.areOwn();
+        events.before(message);
         ClassLayouts described = ClassesRow.layoutsIn(message);
         if (described != null) {
             state.foreignClasses().add(described.all());
@@ -307,8 +327,9 @@ public final class Recovery {
                         + state.identity().lastEvent());
             }
             restore(mark, mine);
-        } else if (!fieldOrders.restore(message, state.codec())) {
+        } else if (!journal.fieldOrders().restore(message, state.codec())) {
             synchronizer.restore(message);
+            events.after(message);
         }
     }
 

@@ -19,6 +19,7 @@ public final class SnapshotReader implements Closeable {
 
     private final InputStream stream;
     private final DataInputStream parts;
+    private final byte[] skipped = new byte[1 << 13];
     private long bytes;
 
     private SnapshotReader(InputStream stream) {
@@ -57,6 +58,23 @@ public final class SnapshotReader implements Closeable {
         }
     }
 
+    /** Passes over that part without holding it in memory. */
+    void skip() {
+        try {
+            int length = parts.readInt();
+            if (length < 0) {
+                throw cutOff();
+            }
+            for (int left = length; left > 0; left -= skipped.length) {
+                parts.readFully(skipped, 0, Math.min(left, skipped.length));
+            }
+        } catch (EOFException end) {
+            throw cutOff();
+        } catch (IOException failure) {
+            throw unreadable(failure);
+        }
+    }
+
     private static RuntimeException cutOff() {
         return WireInput.corrupt("a part is cut off");
     }
@@ -65,7 +83,7 @@ public final class SnapshotReader implements Closeable {
         return new UncheckedIOException("the snapshot cannot be read: " + failure.getMessage(), failure);
     }
 
-    /** Returns the total length of the parts read so far. */
+    /** Returns the total length of the parts read so far, without the skipped ones. */
     long bytes() {
         return bytes;
     }

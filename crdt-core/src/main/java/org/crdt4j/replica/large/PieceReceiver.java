@@ -91,8 +91,6 @@ public final class PieceReceiver {
                         + ObjectNames.quoted(piece.row().name()) + " that builds on what was never stored");
             }
             noteRemovals(piece);
-            state.restoreLastEvent(
-                    piece.row().clock().get(state.id())); // from a local update that was larger than a message
         }
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaLock {
 
-    public final Object lock = new Object();
+    public final Object lock;
     public final Callbacks calls;
     private final String name;
     private final Journal journal;
@@ -36,6 +36,7 @@ public final class ReplicaLock {
         this.name = name;
         this.journal = journal;
         this.calls = calls;
+        lock = journal.lock;
     }
 
     /** Records whether application code is running that may only read. */
@@ -73,11 +74,14 @@ public final class ReplicaLock {
         }
         List<CallbackQueue> due = List.of();
         R result;
+        boolean hasAppended;
         try {
             synchronized (lock) {
                 checkReady();
                 try {
+                    long appended = journal.appended();
                     result = inside(action);
+                    hasAppended = journal.appended() != appended;
                 } finally {
                     try {
                         endChange();
@@ -92,7 +96,7 @@ public final class ReplicaLock {
             }
         }
         journal.force();
-        journal.work(!fromPeer);
+        journal.snapshots.afterChange(hasAppended);
         return result;
     }
 

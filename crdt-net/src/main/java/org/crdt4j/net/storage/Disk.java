@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,16 @@ interface Disk {
     /** Returns the {@link MachineFingerprint}. */
     default long machine() {
         return MachineFingerprint.LOCAL;
+    }
+
+    /** Returns the free space for a directory, or the largest number if the file system does not tell it. */
+    default long freeBytes(Path directory) {
+        try {
+            FileStore volume = Files.getFileStore(directory);
+            return volume.getTotalSpace() > 0 ? volume.getUsableSpace() : Long.MAX_VALUE;
+        } catch (IOException unknown) {
+            return Long.MAX_VALUE;
+        }
     }
 
     /** Atomically replaces one file by another. */

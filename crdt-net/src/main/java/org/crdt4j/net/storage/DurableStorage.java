@@ -4,6 +4,7 @@ package org.crdt4j.net.storage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.replica.SnapshotWriter;
 import org.crdt4j.replica.Storage;
 import org.jspecify.annotations.Nullable;
@@ -114,9 +116,12 @@ public final class DurableStorage implements Storage {
      * continues under its next incarnation. If the snapshot is damaged, all data is discarded, and the next replica is a new one. In both
      * cases copies of the damaged files are kept, and the replica recovers from its peers what they have. Prefer a more complete backup.
      *
+     * <p>If the files are intact, it loads their data once as a check, which needs as much heap as the replica does.
+     *
      * @param directory where the replica is kept; no replica may have it open
      * @return what was kept and discarded; empty if nothing was damaged or changed
-     * @throws org.crdt4j.error.CorruptDataException if a file is missing: that cannot be repaired
+     * @throws org.crdt4j.error.CorruptDataException if a file is missing, or the files are intact but a replica cannot be restored from
+     *     them: that cannot be repaired
      * @throws IllegalStateException if the directory is in use
      * @throws UncheckedIOException if it cannot be read or written
      */
@@ -242,6 +247,19 @@ public final class DurableStorage implements Storage {
         return mayBeEarlier;
     }
 
+    /* The checksum of a record covers its offset. */
+    @InternalApi
+    @Override
+    public boolean detectsMissingRecords() {
+        return true;
+    }
+
+    @InternalApi
+    @Override
+    public long freeBytes() {
+        return disk.freeBytes(directory.path());
+    }
+
     @Override
     public void attach() {
         if (!attached.compareAndSet(false, true)) {
@@ -286,6 +304,7 @@ public final class DurableStorage implements Storage {
 
     /* Invalidates the record of the last shutdown. Old generations are deleted only now, after everything has been read. */
     private void beginWriting() throws IOException {
+        directory.deleteUncommitted(generation); // first, since it may have filled the volume
         StateFile.open(durability, generation).write(disk, directory.path());
         writing = true;
         directory.deleteOthers(generation);
@@ -360,7 +379,7 @@ public final class DurableStorage implements Storage {
         }
     }
 
-    /** Writes a snapshot to a temporary file, which a later opening deletes unless it was committed. */
+    /** Writes a snapshot to a temporary file, which is deleted unless it is committed. */
     private final class TemporarySnapshot implements SnapshotWriter {
 
         private final SnapshotFile file;
@@ -372,6 +391,11 @@ public final class DurableStorage implements Storage {
 
         @Override
         public void add(byte[] part) {
+            try {
+                diskThread.check(); // the parts would only fill the heap
+            } catch (IOException failure) {
+                throw failed(failure);
+            }
             file.add(part);
             diskThread.wake();
         }
@@ -417,6 +441,7 @@ public final class DurableStorage implements Storage {
                 if (completed == null) {
                     unfinished = null;
                     file.close();
+                    Files.deleteIfExists(directory.temporarySnapshot());
                 }
             } catch (IOException failure) {
                 throw failed(failure);
@@ -471,7 +496,14 @@ public final class DurableStorage implements Storage {
                 commitNextGeneration();
             }
         } finally {
-            sealAndCloseJournal();
+            try {
+                NextGeneration uncommitted = next;
+                if (uncommitted != null) {
+                    uncommitted.abandon(); // first, since a clean end needs a little room
+                }
+            } finally {
+                sealAndCloseJournal();
+            }
         }
     }
 

@@ -2,6 +2,7 @@
 package org.crdt4j.net.storage;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -85,6 +86,21 @@ final class NextGeneration {
         IOException earlier = failure;
         if (earlier != null) {
             throw earlier;
+        }
+    }
+
+    /** Deletes the snapshot unless it was committed, and keeps it from being committed later. */
+    void abandon() throws IOException {
+        committing.lock();
+        try {
+            begun = true;
+            snapshot.close();
+            JournalFile created = journal;
+            if (Files.deleteIfExists(directory.temporarySnapshot()) && created != null) {
+                created.close();
+            }
+        } finally {
+            committing.unlock();
         }
     }
 

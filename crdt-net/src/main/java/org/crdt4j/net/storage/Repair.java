@@ -62,6 +62,7 @@ final class Repair {
         }
         JournalScan scan = JournalScan.ofDamaged(disk, file, snapshot, JournalScan.Sink.NONE);
         if (scan.damagedTail().isEmpty() && !scan.isHeaderDamaged()) {
+            new TrialOpening(disk, snapshot, file).check();
             return Optional.empty();
         }
         Path original = directory.path().resolve(DAMAGED + file.getFileName());

@@ -23,7 +23,7 @@ final class SnapshotFile implements Closeable {
      * regularly, which keeps the final flush short. */
     private static final int FORCE_INTERVAL_BYTES = 1 << 23;
     private static final int READY_PENDING_BYTES = 1 << 22;
-    private static final int MAX_PENDING_BYTES = 1 << 25;
+    private static final int MAX_PENDING_BYTES = 1 << 23;
 
     /* Format 2 is for snapshots too long for format 1. It stores the low 32 bits of the length; the file size gives the rest. */
     private static final long MAGIC = 0x6372_6474_346A_5301L; // "crdt4jS", format 1
