@@ -9,7 +9,7 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesBuilder;
 
 /**
- * Wrote the file in {@code 0.5.0-deadlines.zip}, with the jars of that release. It was started like {@link DevicesProgram}, with the path of
+ * Wrote the file in each {@code VERSION-deadlines.zip}, with the jars of that release. It was started like {@link DevicesProgram}, with the path of
  * the SQLite file. Each space has a deadline, and is not opened again.
  */
 final class DeadlinesProgram {

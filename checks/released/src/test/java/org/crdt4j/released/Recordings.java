@@ -17,6 +17,15 @@ final class Recordings {
         return Objects.requireNonNull(Recordings.class.getResourceAsStream(name), name);
     }
 
+    /** Copies a resource into a directory, and returns the file. */
+    static Path copy(String name, Path directory) throws IOException {
+        Path file = directory.resolve(name);
+        try (InputStream bytes = open(name)) {
+            Files.copy(bytes, file);
+        }
+        return file;
+    }
+
     static void unzip(String name, Path directory) throws IOException {
         try (ZipInputStream zip = new ZipInputStream(open(name))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

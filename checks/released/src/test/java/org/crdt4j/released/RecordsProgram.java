@@ -13,7 +13,7 @@ import org.crdt4j.document.MergeByKey;
 import org.crdt4j.replica.Replica;
 
 /**
- * Wrote the export {@code 0.5.0-records.bin}, with the jars of that release: {@code java -cp <released jars>:<test classes>:<kryo5, hash4j>
+ * Wrote each export {@code VERSION-records.bin}, with the jars of that release: {@code java -cp <released jars>:<test classes>:<kryo5, hash4j>
  * org.crdt4j.released.RecordsProgram FILE}. It has the marks of edited and removed records, and cases of a sealed type. The classes describe
  * recorded data, so never change them.
  */

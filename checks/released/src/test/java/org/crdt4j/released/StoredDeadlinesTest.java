@@ -10,16 +10,24 @@ import java.util.Set;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Opens the file that {@link DeadlinesProgram} wrote with the jars of 0.5.0; never change it. */
+/** Opens the file that {@link DeadlinesProgram} wrote with the jars of a release; never change it. */
+@ParameterizedClass
+@ValueSource(strings = {"0.5.0", "0.6.0"})
 final class StoredDeadlinesTest {
+    @Parameter
+    String release;
+
     @ParameterizedTest
     @EnumSource
     void dataThatIsDue_expiresInUnopenedSpaces_andOtherDataStays(SqliteOrigin origin, @TempDir Path directory)
             throws Exception {
-        Recordings.unzip("0.5.0-deadlines.zip", directory);
+        Recordings.unzip(release + "-deadlines.zip", directory);
         Path file = directory.resolve("shop.db");
         origin.applyTo(file);
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +62,16 @@ final class StoredDirectoriesTest {
                 "0.5.0-killed",
                 "0.5.0-torn",
                 "0.5.0-pieces",
+                "0.6.0-clean",
+                "0.6.0-crashed",
+                "0.6.0-generations",
+                "0.6.0-killed",
+                "0.6.0-torn",
+                "0.6.0-pieces",
                 "0.3.0-compacted",
                 "0.4.0-compacted",
-                "0.5.0-compacted"
+                "0.5.0-compacted",
+                "0.6.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);
@@ -80,10 +86,7 @@ final class StoredDirectoriesTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
     void exportedByARelease_isImportedWithEqualValues(ReleasedVersion release) throws IOException {
-        Path file = directory.resolve("export");
-        try (InputStream export = Recordings.open(release + "-export.bin")) {
-            Files.copy(export, file);
-        }
+        Path file = Recordings.copy(release + "-export.bin", directory);
         try (Replica replica = program.replica("importer", "").open()) {
             program.values(replica); // opening an object makes its type known
             assertEquals(List.of(), replica.importFrom(file));

@@ -4,8 +4,6 @@ package org.crdt4j.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,17 +18,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Opens the export that {@link RecordsProgram} wrote with the jars of 0.5.0; never change it. */
+/** Opens the export that {@link RecordsProgram} wrote with the jars of a release; never change it. */
+@ParameterizedClass
+@ValueSource(strings = {"0.5.0", "0.6.0"})
 final class StoredRecordsTest {
+    @Parameter
+    String release;
+
     private final Replica replica = Replica.builder("today").open();
 
     @BeforeEach
     void importTheExport(@TempDir Path directory) throws IOException {
-        Path file = directory.resolve("export");
-        try (InputStream export = Recordings.open("0.5.0-records.bin")) {
-            Files.copy(export, file);
-        }
+        Path file = Recordings.copy(release + "-records.bin", directory);
         assertEquals(List.of(), replica.importFrom(file));
     }
 
