@@ -127,11 +127,6 @@ public final class UploadReview {
             return step.types();
         }
 
-        /** Returns whether it shows the writes that have lost in the place of their winners. */
-        public boolean showsLosingWrites() {
-            return step.showsLosingWrites();
-        }
-
         /** Returns whether it deletes a document, or the nested one at a path. The upload must have the changes as they were made. */
         public boolean deletesDocument(String name, List<String> path) {
             return step.deletesDocument(name, path);

@@ -2,7 +2,6 @@
 package org.crdt4j.replica.upload;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
@@ -18,7 +17,6 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.document.Field;
 import org.crdt4j.document.Kind;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.types.NestedStores;
 import org.crdt4j.set.GrowOnlySet;
 
@@ -122,18 +120,6 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
     boolean hasOnlyPlaceholders() {
         return delta instanceof Causal<?> && delta.equals(placeholders().delta);
-    }
-
-    /** Returns this delta with the removal of the concurrent writes to which its own have lost in an object; empty if there are none. */
-    @SuppressWarnings({"unchecked", "rawtypes"}) // the store is that of this delta
-    Optional<ObjectDelta<T, D, C>> winningIn(ObjectEntry<?, ?, ?> joined) {
-        if (!(delta instanceof Causal<?> causal)) {
-            return Optional.empty();
-        }
-        CausalContext removed = LosingWrites.rivalsOf(causal.store(), (DotStore<?>) joined.content());
-        return removed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(with(new Causal(causal.store(), causal.context().join(removed))));
     }
 
     /**

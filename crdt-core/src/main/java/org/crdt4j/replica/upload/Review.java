@@ -203,23 +203,16 @@ public final class Review {
         return named;
     }
 
-    /*
-     * What is left of withdrawn events is always taken, or their sender could never go on. A write that loses stays in its object, and shows
-     * when the winner is removed, so the rule has to accept it too.
-     */
+    /* What is left of withdrawn events is always taken, or their sender could never go on. */
     private Optional<String> reasonAgainst(Effect effect, Trial.Step step, Judge judge) {
         if (step.reports().isEmpty()
                 && (effect.hasOnlyPlaceholders() || step.types().isEmpty())) {
             return Optional.empty();
         }
-        Optional<String> reason = judge.reasonAgainst(trial, step);
-        return reason.isPresent()
-                ? reason
-                : trial.withWritesWinning(step).flatMap(winning -> judge.reasonAgainst(trial, winning));
+        return judge.reasonAgainst(trial, step);
     }
 
     private void askAbout(Effect push, Judge judge) {
-
         List<RefusedPushes.Group> needed = refused.neededBy(push);
         Optional<Effect> joined = RefusedPushes.joined(needed, push);
         Optional<String> reason = joined.isPresent()

@@ -62,17 +62,10 @@ public final class Trial {
 
         private final Effect effect;
         private final VersionVector reached;
-        private final boolean showsLosingWrites;
 
-        private Step(Effect effect, VersionVector reached, boolean showsLosingWrites) {
-            this.showsLosingWrites = showsLosingWrites;
+        private Step(Effect effect, VersionVector reached) {
             this.reached = reached;
             this.effect = effect;
-        }
-
-        /** Whether it shows the writes that have lost in the place of their winners. */
-        public boolean showsLosingWrites() {
-            return showsLosingWrites;
         }
 
         /** Whether the effect deletes a document, or the nested one at a path. It must consist of changes as they were made. */
@@ -117,29 +110,10 @@ public final class Trial {
     Step attempt(Effect effect) {
         VersionVector reached = effect.pushes.stream()
                 .reduce(version, (upTo, push) -> upTo.with(push.origin(), push.last()), VersionVector::join);
-        Step step = new Step(effect, reached, false);
+        Step step = new Step(effect, reached);
         return lock.reading(() -> {
             effect.deltas.forEach((key, delta) -> apply(key, delta, step));
             return step;
-        });
-    }
-
-    /** Returns a step as it would be if its writes were newer than all concurrent ones; empty if none of them has lost. It must not be kept. */
-    Optional<Step> withWritesWinning(Step actual) {
-        Step step = new Step(actual.effect, actual.reached, true);
-        return lock.reading(() -> {
-            actual.after.forEach((key, after) -> Objects.requireNonNull(actual.effect.deltas.get(key))
-                    .winningIn(after)
-                    .ifPresent(delta -> apply(key, delta, step)));
-            if (step.after.isEmpty()) {
-                return Optional.empty();
-            }
-            Set<String> repeated = step.types().keySet();
-            actual.reports.stream()
-                    .filter(report -> !repeated.contains(report.name()))
-                    .forEach(step.reports::add);
-            actual.after.forEach(step.after::putIfAbsent);
-            return Optional.of(step);
         });
     }
 

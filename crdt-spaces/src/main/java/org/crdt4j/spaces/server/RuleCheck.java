@@ -167,11 +167,6 @@ final class RuleCheck {
         }
 
         @Override
-        public boolean showsLosingWrites() {
-            return proposal.showsLosingWrites();
-        }
-
-        @Override
         public ReplicaObjects before() {
             return proposal.objects(false);
         }

@@ -46,9 +46,6 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
 
     @Override
     public Verdict check(U user, Upload upload) {
-        if (upload.showsLosingWrites()) {
-            return Verdict.accept(); // this rule has judged them already, and allows a default that loses
-        }
         for (String name : upload.names()) {
             if (!name.startsWith(prefix)) {
                 continue;

@@ -37,12 +37,6 @@ public interface Upload {
     @InternalApi
     boolean deletesDocument(String name, List<String> path);
 
-    /** Returns whether the rules have accepted these changes, and are now shown the writes that have lost in the place of their winners. */
-    @InternalApi
-    default boolean showsLosingWrites() {
-        return false;
-    }
-
     /** {@return the objects of the space without the changes} They can only be read. */
     ReplicaObjects before();
 

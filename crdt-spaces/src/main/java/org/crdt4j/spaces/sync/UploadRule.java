@@ -19,8 +19,9 @@ import java.util.List;
  * has read is from one moment. Several threads call it at once. It holds no lock and may block, which delays only that client. Reading a tree or
  * a Yjs document in {@code before()} copies that object.
  *
- * <p>If an assignment of the user loses to a newer one, the rule is asked once more, with the user's value in {@code after()}. That is not done
- * for defaults, for an item of a movable list that one of the two writers has also moved, and for operation-based objects.
+ * <p>{@code after()} shows the result of the merge. If an assignment of the user loses to a newer one, the rule sees the newer value, and the
+ * user's value is stored behind it. The rule sees that value if a later upload would make it visible, such as a removal whose author had
+ * received only the newer one. A removal by the server's own code makes it visible without a check.
  *
  * <p>Each server asks about the space as it has it. So changes that are valid alone can be invalid together if several servers take them at once.
  *

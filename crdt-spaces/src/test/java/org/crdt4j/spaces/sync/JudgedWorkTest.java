@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -95,22 +94,6 @@ final class JudgedWorkTest {
 
         assertEquals(List.of(), workAfterSync(ann));
         assertEquals("fence", office.document("offer").read(Offer.class).title());
-    }
-
-    @Test
-    void anOwnRuleRefusesAnInvalidWriteThatLosesAndAcceptsAValidOne() {
-        rule = (user, upload) -> refuseIf(upload.after().map("stock").snapshot().containsValue(-1));
-        Device ann = offlineDevice();
-        ann.space("s").map("stock").put("nails", -1);
-        ann.space("s").map("stock").put("screws", 2);
-        long written = System.currentTimeMillis();
-        Line.until(() -> System.currentTimeMillis() > written + 1);
-        office.map("stock").putAll(Map.of("nails", 5, "screws", 6));
-
-        assertEquals(
-                Map.of("nails", -1),
-                workAfterSync(ann).get(0).read().map("stock").snapshot());
-        assertEquals(Map.of("nails", 5, "screws", 6), office.map("stock").snapshot());
     }
 
     @Test
