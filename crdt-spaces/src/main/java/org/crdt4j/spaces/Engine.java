@@ -114,6 +114,9 @@ final class Engine {
     void start() {
         host.classes().admit();
         role.prepareStore();
+        if (dueSpaces != null) {
+            dueSpaces.storeSettings();
+        }
         threads.startWriter(spaces.writer);
         upkeep.start();
         if (dueSpaces != null) {

@@ -134,7 +134,8 @@ public final class SpacesBuilder {
      *
      * <p>An object may stay up to a sixteenth longer than its time. If its server was killed within a second of the last change, it
      * may stay up to a tenth longer, plus half a second. The time counts from the next load instead if that server had just written a
-     * snapshot.
+     * snapshot, or had other settings. It also does after a change of the prefix. A deadline that was stored with other settings is served
+     * 5 to 15 seconds later.
      */
     public SpacesBuilder timeToLive(String prefix, Duration time) {
         Replica.builder(name).timeToLive(prefix, time); // refuses bad arguments now
@@ -143,8 +144,10 @@ public final class SpacesBuilder {
 
     /**
      * Applies the {@linkplain #timeToLive times to live} and the {@link #forgetAfter} of this process to all stored spaces with a name prefix,
-     * without waiting until they are opened. By default, data expires in an unopened space only under the settings that a writer of that space
-     * had. So use this when you have changed one of these settings, or have upgraded from release 0.5.0 or older.
+     * without waiting until they are opened. By default, an object expires in an unopened space only if a writer of that space gave it the same
+     * time to live as this process does. So use this when a new or changed setting is to reach the stored spaces, or when you have upgraded from
+     * release 0.5.0 or older. Without it, the log warns at every start while a deadline of other settings is overdue, also if that is the
+     * deadline of a time to live that you have removed.
      *
      * <p>The prefix must not cover the spaces of another service in the same store, since their objects would be deleted too. The servers
      * load each space once, together at most 50 in a second, and the setting may stay afterwards. A client ignores it.

@@ -169,6 +169,17 @@ public abstract class DeadlineScenarios {
     }
 
     @Test
+    public void abandonedCart_expiresAfterOtherSettingsHaveChanged() {
+        abandonCarts(new Line(processes.store), builder -> withCarts(builder).timeToLive("old", DAY), List.of("ann"));
+        pass(SURELY_OVER);
+
+        processes.start(builder ->
+                withCarts(builder).timeToLive("new", DAY).forgetAfter(DAY).pollEvery(Duration.ofMillis(5)));
+
+        until(() -> inStore("ann").set("cart").isEmpty() && deadlinesOf("ann").isEmpty());
+    }
+
+    @Test
     public void deletedSpace_leavesNoDeadline() {
         abandonCarts("ann");
         assertEquals(1, processes.store.marksBetween("due/", "due0", 10).size());

@@ -10,10 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.faults.DeadlineScenarios;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
@@ -376,24 +380,165 @@ final class DeadlinesTest extends DeadlineScenarios {
                 List.of("customer/bob"));
         abandonCarts(withoutDeadlines(), this::timed, List.of("customer/cy"));
         Running server = processes.start(this::withCarts);
+
+        assertEquals(1, warnings("takeOverExpiry", () -> roundsUntilCartsExpire(server)));
+        assertEquals(0, server.spaces().stats().loads());
+    }
+
+    private static long warnings(String word, Runnable work) {
         List<String> messages = new CopyOnWriteArrayList<>();
         Logger logger = Logger.getLogger("org.crdt4j.spaces");
         Level before = logger.getLevel();
         logger.setLevel(Level.WARNING);
         logger.setFilter(record -> !messages.add(record.getMessage()));
         try {
-            roundsUntilCartsExpire(server);
+            work.run();
         } finally {
             logger.setFilter(null);
             logger.setLevel(before);
         }
+        return messages.stream().filter(each -> each.contains(word)).count();
+    }
 
-        assertEquals(0, server.spaces().stats().loads());
-        assertEquals(
-                1,
-                messages.stream()
-                        .filter(each -> each.contains("takeOverExpiry"))
-                        .count());
+    private UnaryOperator<SpacesBuilder> withDays(Map<String, Integer> timesToLive) {
+        return builder -> {
+            timesToLive.forEach((prefix, days) -> builder.timeToLive(prefix, DAY.multipliedBy(days)));
+            return timed(builder);
+        };
+    }
+
+    private static Set<String> objectsOf(Space space) {
+        return Set.copyOf(space.names("", "", 100));
+    }
+
+    private void write(UnaryOperator<SpacesBuilder> settings, String space, List<String> objects) {
+        try (Spaces spaces = processes.start(settings).spaces()) {
+            objects.forEach(name -> spaces.space(space).set(name).add("milk"));
+        }
+    }
+
+    /** Starts a process, lets it visit all that is due, and ends it. Returns how often it has warned of overdue data. */
+    private long serve(UnaryOperator<SpacesBuilder> settings) {
+        return warnings("overdue", () -> {
+            Running server = processes.start(settings);
+            for (int rounds = 0; rounds < 3; rounds++) {
+                systemMillis.addAndGet(60_000);
+                round(server);
+            }
+            assertEquals(0, server.spaces().stats().failures());
+            server.spaces().close();
+        });
+    }
+
+    @Test
+    void overdueData_isReportedAtEveryStart_untilItIsTakenOver() {
+        abandonCarts("ann");
+        UnaryOperator<SpacesBuilder> changed = withDays(Map.of("cart", 33));
+        assertEquals(0, serve(changed));
+        pass(DAY.multipliedBy(50));
+
+        assertEquals(List.of(1L, 1L), List.of(serve(changed), serve(changed)));
+        assertEquals(Set.of("cart"), objectsOf(inStore("ann")));
+
+        assertEquals(0, serve(builder -> changed.apply(builder).takeOverExpiry("ann")));
+        assertEquals(Set.of(), objectsOf(inStore("ann")));
+        assertEquals(0, serve(changed));
+    }
+
+    @Test
+    void anyTwoSettings_deleteOnlyWhatTheyAgreeOn_andTheWriterStillDeletesTheRest() {
+        List<String> objects = List.of("cart/1", "cart/saved/1", "draft 1;", "other");
+        for (int seed = 0; seed < 25; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            Map<String, Integer> writer = randomDays(random);
+            Map<String, Integer> visitor = randomDays(random);
+            String space = "seed " + seed + ": " + writer + " and " + visitor;
+            write(withDays(writer), space, objects);
+            Set<String> left = new TreeSet<>(objects);
+            for (int days : List.of(10, 20, 30)) {
+                pass(DAY.multipliedBy(12));
+                serve(withDays(visitor));
+                left.removeIf(name -> daysOf(name, writer) == daysOf(name, visitor)
+                        && daysOf(name, writer) > 0
+                        && daysOf(name, writer) <= days);
+                assertEquals(left, objectsOf(inStore(space)), space);
+            }
+
+            serve(withDays(writer));
+
+            left.removeIf(name -> daysOf(name, writer) > 0);
+            assertEquals(left, objectsOf(inStore(space)), space);
+            assertEquals(List.of(), deadlinesOf(space), space);
+        }
+    }
+
+    private static Map<String, Integer> randomDays(SplittableRandom random) {
+        Map<String, Integer> days = new TreeMap<>();
+        for (String prefix : List.of("cart/", "cart/saved/", "draft 1;")) {
+            if (random.nextInt(4) > 0) {
+                days.put(prefix, (random.nextBoolean() ? 10 : 20) - (prefix.contains("saved") ? 1 : 0));
+            }
+        }
+        return days;
+    }
+
+    private static int daysOf(String name, Map<String, Integer> days) {
+        return days.keySet().stream()
+                .filter(name::startsWith)
+                .max(Comparator.comparingInt(String::length))
+                .map(days::get)
+                .orElse(0);
+    }
+
+    @Test
+    void sameTimeUnderAnotherPrefix_countsFromTheFirstVisit() {
+        write(withDays(Map.of("cart/", 10)), "ann", List.of("cart/1"));
+        for (Set<String> left : List.of(Set.of("cart/1"), Set.<String>of())) {
+            pass(DAY.multipliedBy(12));
+            serve(withDays(Map.of("cart", 10)));
+            assertEquals(left, objectsOf(inStore("ann")));
+        }
+    }
+
+    @Test
+    void timeThatItsServiceHasMadeLonger_isNotAppliedByAnotherService() {
+        write(withDays(Map.of("cart", 10)), "ann", List.of("cart"));
+        pass(DAY);
+        serve(builder -> withDays(Map.of("cart", 300)).apply(builder).takeOverExpiry("ann"));
+        pass(SURELY_OVER);
+
+        serve(withDays(Map.of("cart", 10, "draft", 1)));
+
+        assertEquals(Set.of("cart"), objectsOf(inStore("ann")));
+    }
+
+    @Test
+    void entries_stillExpireAfterAFirstTimeToLiveIsSet() {
+        try (Spaces first = processes.start(this::timed).spaces()) {
+            first.space("ann").expiringMap("codes").put("login", "4711", DAY);
+            first.space("ann").set("cart").add("piano");
+        }
+        for (int start = 0; start < 2; start++) {
+            pass(SURELY_OVER);
+            serve(this::withCarts);
+        }
+
+        assertEquals(Set.of("cart"), objectsOf(inStore("ann")));
+    }
+
+    @Test
+    void cartThatAnotherServiceCannotRead_keepsItsDeadline() {
+        record Item(String name) {}
+        UnaryOperator<SpacesBuilder> owner = builder -> withCarts(builder)
+                .codec(Codec.builder().register(Item.class, 100).build());
+        try (Spaces first = processes.start(owner).spaces()) {
+            first.space("ann").set("cart").add(new Item("milk"));
+        }
+        pass(SURELY_OVER);
+
+        round(processes.start(builder -> withCarts(builder).timeToLive("draft", DAY)));
+
+        assertEquals(1, deadlinesOf("ann").size());
     }
 
     private void roundsUntilCartsExpire(Running server) {
@@ -437,13 +582,28 @@ final class DeadlinesTest extends DeadlineScenarios {
     }
 
     @Test
-    void processThatForgets_doesNotVisitTheSpacesOfOneThatKeepsTraces() {
-        abandonCarts("ann");
-        Running forgetting = processes.start(builder -> withCarts(builder).forgetAfter(DAY));
+    void processThatForgets_deletesTheCartsOfOneThatKeepsTraces_andLeavesTheTraces() {
+        Running late = processes.start(
+                new Line(processes.store).deaf(),
+                builder -> builder.replicas(replica -> replica.time(() -> Instant.parse("2030-01-01T00:00:00Z"))));
+        assertEquals(Set.of(), objectsOf(late.space("ann")));
+        pass(Duration.ofSeconds(10));
+        try (Spaces first = processes.start(this::withCarts).spaces()) {
+            first.space("ann").map("prices").put("tea", 1);
+            first.space("ann").map("prices").remove("tea");
+            first.space("ann").set("cart").add("milk");
+        }
+        pass(DAY.multipliedBy(20));
+        write(this::withCarts, "ann", List.of("cart 2"));
+        for (int visit = 0; visit < 2; visit++) {
+            pass(DAY.multipliedBy(20));
+            serve(builder -> withCarts(builder).forgetAfter(DAY));
+        }
 
-        roundsUntilCartsExpire(forgetting);
+        late.space("ann").map("prices").put("tea", 2); // it is older than the removal
+        stored(late.space("ann"), () -> {});
 
-        assertEquals(0, forgetting.spaces().stats().loads());
+        assertEquals(Set.of(), objectsOf(processes.start(this::timed).space("ann")));
     }
 
     @Test

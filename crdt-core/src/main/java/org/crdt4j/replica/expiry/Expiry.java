@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.map.ExpiringMap;
@@ -190,6 +191,22 @@ public final class Expiry implements Upkeep {
         for (Lifetime lifetime : lifetimes) {
             earliest = Math.min(earliest, lifetime.earliest());
         }
+        return millisUntil(earliest, now);
+    }
+
+    /** Removes the expired entries, and the expired objects among some. Returns what {@link #millisUntilDue} would without the other objects. */
+    public long expireOnly(Predicate<String> names) {
+        long now = now();
+        leases.run(now, 0);
+        nested.run(now, 0, Integer.MAX_VALUE);
+        long earliest = Math.min(leases.earliest(now), nested.earliest());
+        for (Lifetime lifetime : lifetimes) {
+            earliest = Math.min(earliest, lifetime.runOnly(names, now));
+        }
+        return millisUntil(earliest, now);
+    }
+
+    private static long millisUntil(long earliest, long now) {
         return earliest == Long.MAX_VALUE ? earliest : -Math.floorDiv(Math.min(0, now - earliest), NANOS_PER_MILLI);
     }
 

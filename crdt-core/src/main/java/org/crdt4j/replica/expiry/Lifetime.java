@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.PrintableText;
@@ -85,13 +86,37 @@ final class Lifetime {
                 objects.named(name).stream().filter(this::isVisible).forEach(expired::add);
             }
         }
+        delete(expired);
+        return left == 0 || !changed.isEmpty();
+    }
+
+    /** Deletes the expired objects among some, and returns the earliest deadline of the rest of these. It visits all deadlines. */
+    long runOnly(Predicate<String> names, long now) {
+        schedule(now, changed.size());
+        List<ObjectEntry<?, ?, ?>> expired = new ArrayList<>();
+        long earliest = Long.MAX_VALUE;
+        for (String name : deadlines.keys().stream().filter(names).sorted().toList()) {
+            if (deadlines.of(name) <= now) {
+                deadlines.cancel(name);
+                objects.named(name).stream().filter(this::isVisible).forEach(expired::add);
+            } else {
+                earliest = Math.min(earliest, deadlines.of(name));
+            }
+        }
+        delete(expired);
+        if (earliest != Long.MAX_VALUE) {
+            record(now);
+        }
+        return earliest;
+    }
+
+    private void delete(List<ObjectEntry<?, ?, ?>> expired) {
         for (int from = 0; from < expired.size(); from += NOTES_PER_EVENT) {
             log.expire(
                     expired.subList(from, Math.min(expired.size(), from + NOTES_PER_EVENT)),
                     TimeUnit.NANOSECONDS.toMillis(nanos));
         }
         expired.forEach(entry -> changed.remove(entry.name()));
-        return left == 0 || !changed.isEmpty();
     }
 
     /** Returns a time before which no object expires; {@link Long#MAX_VALUE} if there is no object. */

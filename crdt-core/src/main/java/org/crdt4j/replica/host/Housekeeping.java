@@ -2,6 +2,7 @@
 package org.crdt4j.replica.host;
 
 import java.util.Set;
+import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -98,6 +99,21 @@ public final class Housekeeping {
         synchronized (lock.lock) {
             return parts.expiry().millisUntilDue();
         }
+    }
+
+    /**
+     * Removes the expired entries of expiring maps, and applies the times to live only to some objects.
+     *
+     * @return the milliseconds before which none of these expires, or {@link Long#MAX_VALUE}
+     */
+    public long expireOnly(Predicate<String> names) {
+        return lock.changing(
+                () -> {
+                    long millis = parts.expiry().expireOnly(names);
+                    var unused = parts.finishUpdate();
+                    return millis;
+                },
+                true);
     }
 
     /** Returns the replicas that have rights in any bounded counter. Visits all objects, under the lock. */

@@ -2,8 +2,10 @@
 package org.crdt4j.spaces.expiry;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -30,17 +32,22 @@ public final class DueSpaces {
 
     private static final long CLOSING_MILLIS = TimeUnit.SECONDS.toMillis(5);
 
+    /** A space, and the marks of the settings under which it is due. */
+    private record Due(String space, DeadlineMarks marks) {}
+
     private final Store store;
     private final LoadedSpaces spaces;
     private final DeadlineMarks marks;
     private final Executor executor;
     private final Diagnostics diagnostics;
     private final Inspection inspection;
+    private final KnownSettings known;
     private final Map<String, CompletableFuture<Void>> visits = new ConcurrentHashMap<>();
     private final AtomicBoolean hasRound = new AtomicBoolean();
 
     /* used by one round at a time */
     private final Turn turn;
+    private final OtherStamps others;
 
     private volatile CompletableFuture<Void> turnEnded = CompletableFuture.completedFuture(null);
     private volatile boolean isStopped;
@@ -58,8 +65,16 @@ public final class DueSpaces {
         this.marks = marks;
         this.executor = executor;
         this.diagnostics = diagnostics;
-        inspection = new Inspection(store, marks);
+        TakeOverAdvice advice = new TakeOverAdvice(store, marks);
+        known = new KnownSettings(store, marks.settings);
+        others = new OtherStamps(store, marks, known, advice);
+        inspection = new Inspection(store, marks, advice);
         turn = new Turn(store, marks.stamp, takenOverPrefixes);
+    }
+
+    /** Stores the settings of this process, so that one with other settings can serve its deadlines. Must precede the first commit. */
+    public void storeSettings() {
+        known.add(marks.settings);
     }
 
     /** Starts a round in the background, unless one is under way. */
@@ -78,11 +93,14 @@ public final class DueSpaces {
     }
 
     /**
-     * Visits the spaces that are due. Without work, this is one query.
+     * Visits the spaces that are due. Without work, this is one query for each stamp that it serves.
      *
      * @param time the clock for turns and inspections
      */
     public void round(LongSupplier time) {
+        if (!isStopped) {
+            others.searchIfDue(time.getAsLong());
+        }
         boolean hasDue = !isStopped && !next(1).isEmpty();
         if (isStopped || (!hasDue && !turn.isInspectionDue(time.getAsLong()))) {
             return;
@@ -109,45 +127,53 @@ public final class DueSpaces {
             }
             long end = time.getAsLong()
                     + Turn.MILLIS; // so that a steady stream of visits does not keep the inspection from running
-            List<String> page;
+            List<Due> page;
             do {
                 page = next(PAGE);
-            } while (visitAll(page, time) && page.size() == PAGE && time.getAsLong() < end);
+            } while (visitAll(page, time) && page.size() >= PAGE && time.getAsLong() < end);
         } finally {
             turn.end();
         }
     }
 
-    private List<String> next(int limit) {
-        return marks.dueSpaces(store, limit);
+    private List<Due> next(int limitOfEachStamp) {
+        List<Due> due = new ArrayList<>(dueBy(marks.now(), marks, limitOfEachStamp));
+        others.served()
+                .forEach(other -> due.addAll(dueBy(marks.now() - OtherStamps.GRACE_MILLIS, other, limitOfEachStamp)));
+        return due;
     }
 
-    /* Returns whether the round may go on. */
-    private boolean visitAll(List<String> page, LongSupplier time) {
-        List<String> names = page.stream()
-                .distinct()
-                .filter(space -> !visits.containsKey(space))
+    private List<Due> dueBy(long millis, DeadlineMarks stored, int limit) {
+        return DeadlineMarks.between(store, stored.stamp, 0, millis, limit).stream()
+                .map(each -> new Due(each.mark().space(), stored))
                 .toList();
-        for (int from = 0; from < names.size(); from += AT_ONCE) {
+    }
+
+    /* Returns whether the round may go on. A space has one visit at a time. */
+    private boolean visitAll(List<Due> page, LongSupplier time) {
+        Set<String> taken = new HashSet<>(visits.keySet());
+        List<Due> due = page.stream().filter(each -> taken.add(each.space)).toList();
+        for (int from = 0; from < due.size(); from += AT_ONCE) {
             if (isStopped || visits.size() >= MOST_WAITING || !turn.keep(time.getAsLong())) {
                 return false;
             }
             await(
-                    names.subList(from, Math.min(names.size(), from + AT_ONCE)).stream()
+                    due.subList(from, Math.min(due.size(), from + AT_ONCE)).stream()
                             .map(this::begin)
                             .toList(),
                     VISIT_MILLIS);
         }
-        return !names.isEmpty();
+        return !due.isEmpty();
     }
 
-    private CompletableFuture<Void> begin(String space) {
+    private CompletableFuture<Void> begin(Due due) {
+        String space = due.space;
         CompletableFuture<Void> ended = new CompletableFuture<>();
         visits.put(space, ended);
         executor.execute(() -> {
             try {
                 if (!isStopped) {
-                    new Visit(store, spaces, marks, space).run();
+                    new Visit(store, spaces, known, marks.settings, due.marks, space).run();
                 }
             } catch (RuntimeException | Error failure) {
                 diagnostics.failed("what has expired in space '" + space + "' cannot be removed now", failure);

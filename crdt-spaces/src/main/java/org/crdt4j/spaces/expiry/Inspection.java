@@ -3,9 +3,7 @@ package org.crdt4j.spaces.expiry;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.log.DeadlineMarks;
-import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.store.Store;
 
 /**
@@ -28,9 +26,10 @@ final class Inspection {
 
     private final Store store;
     private final DeadlineMarks marks;
-    private boolean hasReported;
+    private final TakeOverAdvice advice;
 
-    Inspection(Store store, DeadlineMarks marks) {
+    Inspection(Store store, DeadlineMarks marks, TakeOverAdvice advice) {
+        this.advice = advice;
         this.store = store;
         this.marks = marks;
     }
@@ -44,7 +43,7 @@ final class Inspection {
             for (Store.Changed changed : page) {
                 if (changed.head().position() > 0 && !changed.head().hasStamp(marks.stamp)) {
                     if (!marks.isTakenOver(changed.space())) {
-                        reportOnce(changed.space());
+                        advice.reportUnstamped(changed.space());
                     } else if (left-- == 0) {
                         return;
                     } else {
@@ -54,21 +53,13 @@ final class Inspection {
                 turn.feedPosition = changed.position();
             }
             if (page.size() < PAGE) {
-                turn.inspectAt = now + (marks.hasTimesToLive ? PAUSE_MILLIS : PAUSE_WITHOUT_TIMES_TO_LIVE_MILLIS);
+                turn.inspectAt = now + pauseMillis(marks);
                 return;
             }
         }
     }
 
-    private void reportOnce(String space) {
-        if (!hasReported) {
-            hasReported = true;
-            Diagnostics.LOGGER.log(
-                    marks.hasTimesToLive ? Level.WARNING : Level.INFO,
-                    "some spaces, such as ''{0}'', were written by an older release or with another timeToLive or forgetAfter."
-                            + " This process removes their expired data only when it opens them."
-                            + " If they belong to this service, name their prefix in takeOverExpiry(...)",
-                    space);
-        }
+    static long pauseMillis(DeadlineMarks marks) {
+        return marks.hasTimesToLive ? PAUSE_MILLIS : PAUSE_WITHOUT_TIMES_TO_LIVE_MILLIS;
     }
 }

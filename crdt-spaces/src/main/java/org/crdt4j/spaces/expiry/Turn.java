@@ -61,7 +61,7 @@ final class Turn {
         return hasCome(inspectAt, now);
     }
 
-    private static boolean hasCome(long time, long now) {
+    static boolean hasCome(long time, long now) {
         return time <= now || time - now > FURTHEST_MILLIS;
     }
 

@@ -5,15 +5,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.replica.host.Housekeeping;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.DeadlineMarks.Deadline;
+import org.crdt4j.spaces.log.ExpirySettings;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 
-/** Removes what has expired in one space, and replaces its due marks by one for its next deadline. */
+/**
+ * Removes what has expired in one space, and replaces its due marks of one stamp by one for its next deadline. If that is the stamp of other
+ * settings, the space may belong to another service. The visit then applies only the times to live that those settings share with ours.
+ */
 final class Visit {
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -22,21 +27,34 @@ final class Visit {
 
     private final Store store;
     private final LoadedSpaces spaces;
+    private final KnownSettings known;
+    private final ExpirySettings own;
     private final DeadlineMarks marks;
     private final String space;
     private final long start;
+    private final List<Deadline> ofAllStamps;
     private final List<Deadline> due;
     private final List<Deadline> later;
     private final Store.Head head;
 
     /** Reads the marks, and then the head. So the log up to that head has the commits of all these marks. */
-    Visit(Store store, LoadedSpaces spaces, DeadlineMarks marks, String space) {
+    Visit(
+            Store store,
+            LoadedSpaces spaces,
+            KnownSettings known,
+            ExpirySettings own,
+            DeadlineMarks marks,
+            String space) {
         this.store = store;
         this.spaces = spaces;
+        this.known = known;
+        this.own = own;
         this.marks = marks;
         this.space = space;
         start = marks.now();
-        List<Deadline> all = marks.read(store, space);
+        ofAllStamps = DeadlineMarks.read(store, space);
+        List<Deadline> all =
+                ofAllStamps.stream().filter(each -> each.stamp() == marks.stamp).toList();
         due = all.stream().filter(each -> each.dueMillis() <= start).toList();
         later = all.subList(due.size(), all.size());
         head = store.heads(List.of(space)).getOrDefault(space, Store.Head.NONE);
@@ -47,13 +65,13 @@ final class Visit {
         if (due.isEmpty()) {
             return;
         }
-        long next;
+        List<String> next;
         try {
-            next = isSuperseded() ? NEVER : expire();
+            next = isSuperseded() || hasNewerSettings() ? List.of() : expire();
         } catch (RuntimeException | Error failure) {
             long lastPause = due.stream().mapToLong(Deadline::pauseMillis).max().orElse(0);
             long pause = Math.max(FIRST_PAUSE_MILLIS, Math.min(LONGEST_PAUSE_MILLIS, 2 * lastPause));
-            replaceMarks(marks.now() + pause, pause);
+            replaceMarks(markFor(marks.now() + pause), pause);
             throw failure;
         }
         replaceMarks(next, 0);
@@ -61,27 +79,52 @@ final class Visit {
 
     /* Each renewal of a short lease writes a mark. The process that has written a newer one has the space loaded, and lets it expire. */
     private boolean isSuperseded() {
-        long written = due.stream().mapToLong(Deadline::writtenMillis).max().orElse(NEVER);
+        long written = lastWritten();
         return later.stream()
                 .anyMatch(
                         each -> each.writtenMillis() > written && each.dueMillis() - start < DeadlineMarks.SOON_MILLIS);
     }
 
-    /* Returns the next deadline, when the store has the expiry. */
-    private long expire() {
+    private long lastWritten() {
+        return due.stream().mapToLong(Deadline::writtenMillis).max().orElse(NEVER);
+    }
+
+    private boolean isOfOtherSettings() {
+        return !marks.settings.equals(own);
+    }
+
+    /* The service of the space may have made a time longer since. Its newer deadline then counts. */
+    private boolean hasNewerSettings() {
+        long written = lastWritten();
+        return isOfOtherSettings()
+                && ofAllStamps.stream()
+                        .filter(each -> each.stamp() != marks.stamp && each.writtenMillis() > written)
+                        .map(Deadline::stamp)
+                        .distinct()
+                        .anyMatch(stamp -> known.of(stamp)
+                                .filter(newer -> newer.covers(marks.settings))
+                                .isPresent());
+    }
+
+    /* Returns the names of the next marks, when the store has the expiry. */
+    private List<String> expire() {
+        boolean opens = !isOfOtherSettings() || marks.isTakenOver(space);
         boolean wasLoaded = spaces.cache.contains(space);
         spaces.reader.reach(space, head);
-        LoadedSpace loaded = spaces.cache.acquire(space);
+        LoadedSpace loaded = opens ? spaces.cache.acquire(space) : spaces.acquireUnopened(space);
         try {
             Store.Head reached = loaded.head();
             if (loaded.isBehind()
                     || (reached.generation() == head.generation() && reached.position() < head.position())) {
                 throw new IllegalStateException("this process cannot read all changes of the space");
             }
-            loaded.open();
-            loaded.expire();
-            long left = ReplicaHost.of(loaded.replica()).housekeeping().millisUntilExpiry();
-            long next = left == NEVER ? NEVER : marks.now() + left;
+            if (opens) {
+                loaded.open();
+                loaded.expire();
+            }
+            List<String> next = isOfOtherSettings()
+                    ? expireShared(loaded)
+                    : markFor(after(housekeepingOf(loaded).millisUntilExpiry()));
             spaces.await(loaded.confirmation());
             return next;
         } finally {
@@ -93,14 +136,46 @@ final class Visit {
         }
     }
 
-    /* A mark that was written again stays, and causes another visit. */
-    private void replaceMarks(long next, long pause) {
-        boolean needsMark = next != NEVER && later.stream().noneMatch(each -> each.dueMillis() <= next);
+    /* If objects of the other times to live are left, each part of the settings gets a mark. That of the other part stays due. */
+    private List<String> expireShared(LoadedSpace loaded) {
+        ExpirySettings shared = marks.settings.sharedWith(own);
+        ExpirySettings rest = marks.settings.notSharedWith(own);
+        long next = after(housekeepingOf(loaded).expireOnly(shared::expires));
+        if (!loaded.replica().unreadable().isEmpty()) {
+            throw new IllegalStateException("this process cannot read all objects of the space");
+        } else if (loaded.replica().names().stream().noneMatch(rest::expires)) {
+            return markFor(next);
+        }
+        known.add(shared);
+        known.add(rest);
+        String ofRest = marks.under(rest).name(due.get(0).dueMillis());
+        return next == NEVER
+                ? List.of(ofRest)
+                : List.of(ofRest, marks.under(shared).name(next));
+    }
+
+    private static Housekeeping housekeepingOf(LoadedSpace loaded) {
+        return ReplicaHost.of(loaded.replica()).housekeeping();
+    }
+
+    private long after(long millis) {
+        return millis == NEVER ? NEVER : marks.now() + millis;
+    }
+
+    private List<String> markFor(long next) {
+        boolean isNeeded = next != NEVER && later.stream().noneMatch(each -> each.dueMillis() <= next);
+        return isNeeded ? List.of(marks.name(Math.max(next, start + 1))) : List.of();
+    }
+
+    /* A mark that was written again stays, and causes another visit. One of other settings keeps its time, or they would count as the newer. */
+    private void replaceMarks(List<String> next, long pause) {
+        long written = isOfOtherSettings() ? lastWritten() : start;
+        boolean needsMark = true;
         for (Deadline each : due) {
             Map<String, byte @Nullable []> writes = new HashMap<>();
             writes.put(each.mark().name(), null);
             if (needsMark) {
-                writes.put(marks.name(Math.max(next, start + 1)), DeadlineMarks.value(start, pause));
+                next.forEach(name -> writes.put(name, DeadlineMarks.value(written, pause)));
             }
             needsMark &= !store.mark(
                     space, head.generation(), each.mark().name(), each.mark().value(), writes);

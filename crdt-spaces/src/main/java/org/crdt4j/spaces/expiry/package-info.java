@@ -9,6 +9,8 @@
  *       gives a mark to another space only if the application has taken it over.
  *   <li>A {@code Visit} deletes only marks that are due and that it has read before the log. It does so after the expiry is stored, and
  *       together with writing the next mark.
+ *   <li>A visit for a mark of other settings deletes an object only if they give it the same time to live as ours. It stores no deadline
+ *       for our further settings.
  *   <li>The {@code Turn} only saves work. Two processes may visit one space at once without harm.
  * </ul>
  */

@@ -103,7 +103,14 @@ public final class SpaceHost implements Archive.Host {
     /** Loads a space with all that the store has now, and keeps that copy in memory until it is {@linkplain #release released}. */
     public LoadedSpace acquire(String space) {
         spaces.reader.refresh(space);
-        return spaces.cache.acquire(space);
+        LoadedSpace loaded = spaces.cache.acquire(space);
+        try {
+            loaded.open();
+            return loaded;
+        } catch (RuntimeException | Error failure) {
+            spaces.cache.release(loaded);
+            throw failure;
+        }
     }
 
     /** Whether a space is in memory now. */

@@ -135,7 +135,7 @@ public abstract class LoadedSpace extends Cached {
     private final AtomicInteger hints = new AtomicInteger();
     private volatile int hintsRead;
 
-    /* False while it is loaded only to answer a request for rights. It may then belong to another service, so our settings delete nothing. */
+    /* False while it is loaded only for a request for rights or a deadline of other settings. It may then belong to another service. */
     private volatile boolean isOpened = true;
 
     private volatile boolean isSucceeded;
@@ -553,7 +553,7 @@ public abstract class LoadedSpace extends Cached {
             marks.putAll(generation.marks());
         }
         if (deadline != null) {
-            deadline.beginCommit(batch, marks);
+            deadline.beginCommit(batch, marks, isOpened);
         }
         return marks;
     }
@@ -615,7 +615,7 @@ public abstract class LoadedSpace extends Cached {
     private void snapshotIfDue() {
         boolean isDue;
         synchronized (this) {
-            isDue = tail.takeDue();
+            isDue = isOpened && tail.takeDue(); // a snapshot applies our forgetAfter
         }
         if (isDue) {
             context.wiring.snapshotIsDue(name);

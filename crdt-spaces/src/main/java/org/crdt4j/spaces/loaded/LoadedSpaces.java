@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +27,7 @@ import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.DeadlineMarks;
+import org.crdt4j.spaces.log.ExpirySettings;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.memory.Share;
@@ -78,7 +78,10 @@ public final class LoadedSpaces {
     private final LoadedSpace.Context context;
     private final List<Consumer<String>> replacementListeners = new CopyOnWriteArrayList<>();
     private final Set<String> densePrefixes = new CopyOnWriteArraySet<>();
-    private final Set<String> unopened = ConcurrentHashMap.newKeySet();
+
+    /* has a space once for each thread that acquires it without opening it */
+    private final List<String> unopened = new CopyOnWriteArrayList<>();
+
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile CompletableFuture<Void> lastRenewal = CompletableFuture.completedFuture(null);
 
@@ -118,8 +121,7 @@ public final class LoadedSpaces {
         ReplicaBuilder replicas = settings.replica(settings.name());
         return new DeadlineMarks(
                 HostSettings.clock(replicas),
-                HostSettings.timesToLive(replicas),
-                HostSettings.forgetAfterMillis(replicas),
+                ExpirySettings.of(HostSettings.timesToLive(replicas), HostSettings.forgetAfterMillis(replicas)),
                 settings.takenOverPrefixes());
     }
 
@@ -141,15 +143,19 @@ public final class LoadedSpaces {
         return Caller.use(cache, space, code);
     }
 
-    /** Like {@link #use}, for a space that may belong to another service: a load deletes nothing. One thread at a time calls it for a space. */
-    public <R> R useUnopened(String space, Function<? super LoadedSpace, ? extends R> code) {
-        LoadedSpace loaded;
+    /** Acquires a space that may belong to another service from the cache. A load deletes nothing. */
+    public LoadedSpace acquireUnopened(String space) {
         unopened.add(space);
         try {
-            loaded = cache.acquire(space);
+            return cache.acquire(space);
         } finally {
             unopened.remove(space);
         }
+    }
+
+    /** Like {@link #use}, for a space that is {@linkplain #acquireUnopened not opened}. */
+    public <R> R useUnopened(String space, Function<? super LoadedSpace, ? extends R> code) {
+        LoadedSpace loaded = acquireUnopened(space);
         try {
             return code.apply(loaded);
         } finally {

@@ -61,7 +61,7 @@ final class NextDeadline {
     }
 
     /**
-     * Returns whether the space may belong to another service, and this process has changed none of its objects. A reader commits the ages of
+     * Returns whether the space may belong to another service, and this process has not opened it and changed an object. A reader commits the ages of
      * the objects, but must give the space neither a deadline nor its stamp.
      */
     boolean isOnlyRead() {
@@ -76,8 +76,8 @@ final class NextDeadline {
     }
 
     /** Adds a mark to those of a commit, unless the store is sure to have an earlier one. */
-    void beginCommit(Unconfirmed.Batch batch, Map<String, byte[]> ofCommit) {
-        if (isOnlyRead) {
+    void beginCommit(Unconfirmed.Batch batch, Map<String, byte[]> ofCommit, boolean isOpened) {
+        if (isOnlyRead && isOpened) {
             isOnlyRead = batch.runs().stream()
                     .allMatch(run -> ReplicaHost.of(replica)
                             .log()

@@ -2,17 +2,13 @@
 package org.crdt4j.spaces.log;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.platform.Hex;
@@ -22,8 +18,7 @@ import org.crdt4j.spaces.store.Store;
  * The marks that say when a space has to be visited because its data may expire. Thread-safe.
  *
  * <p>The name of a mark is {@code due/STAMP/MILLIS}, so the marks that are due are one range of the store's index. The stamp stands for the
- * settings that delete data, so a process visits only the spaces that were written with its own settings.
- * The value has the time of writing, the pause after a failed
+ * {@link ExpirySettings} of the writer. The value has the time of writing, the pause after a failed
  * visit, and a random number. So a visit can delete the marks that it has read, and keep those that were written again meanwhile.
  */
 public final class DeadlineMarks {
@@ -31,6 +26,8 @@ public final class DeadlineMarks {
     /** A mark that is due within this time may be deleted before a commit that begins now has ended, given that clocks differ. */
     public static final long SOON_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
+    private static final String PREFIX = "due/";
+    private static final int LAST_STAMP = 0xFF_FFFF;
     private static final int VALUE_BYTES = 3 * Long.BYTES;
     private static final int PAGE = 500;
     private static final int STEPS_IN_A_TIME_TO_LIVE = 64;
@@ -41,7 +38,9 @@ public final class DeadlineMarks {
      *
      * @param pauseMillis for how long a failed visit has put the space off; 0 if none has failed
      */
-    public record Deadline(Store.Mark mark, long dueMillis, long writtenMillis, long pauseMillis) {}
+    public record Deadline(Store.Mark mark, int stamp, long dueMillis, long writtenMillis, long pauseMillis) {}
+
+    public final ExpirySettings settings;
 
     /** The stamp of the commits that have stored their deadlines by these times to live. It has 24 bits, and is not 0. */
     public final int stamp;
@@ -56,33 +55,29 @@ public final class DeadlineMarks {
     private final long stepMillis;
 
     /** Creates the marks for the wall clock of the replicas and their settings. */
-    public DeadlineMarks(
-            Clock clock, Map<String, Duration> timesToLive, long forgetAfterMillis, List<String> takenOverPrefixes) {
+    public DeadlineMarks(Clock clock, ExpirySettings settings, List<String> takenOverPrefixes) {
         this.clock = clock;
+        this.settings = settings;
         this.takenOverPrefixes = takenOverPrefixes;
-        hasTimesToLive = !timesToLive.isEmpty();
-        stamp = stampOf(timesToLive, forgetAfterMillis);
-        prefix = String.format(Locale.ROOT, "due/%06x/", stamp);
+        hasTimesToLive = settings.hasTimesToLive();
+        stamp = settings.stamp();
+        prefix = prefixOf(stamp);
         nameOfLastChange = String.format(Locale.ROOT, "changed/%06x", stamp);
-        long shortest = timesToLive.values().stream()
-                .mapToLong(Duration::toMillis)
-                .min()
-                .orElse(0);
+        long shortest = hasTimesToLive ? Collections.min(settings.times().values()) : 0;
         stepMillis = Math.max(SHORTEST_STEP_MILLIS, shortest / STEPS_IN_A_TIME_TO_LIVE);
     }
 
-    /* Release 0.5.0 has put its stamp on the spaces of other services too. So settings that delete data have another stamp than they had there. */
-    private static int stampOf(Map<String, Duration> timesToLive, long forgetAfterMillis) {
-        StringBuilder rules = new StringBuilder();
-        new TreeMap<>(timesToLive)
-                .forEach((name, time) -> rules.append(time.toMillis() + " " + name.length() + " " + name));
-        return hashOf(timesToLive.isEmpty() && forgetAfterMillis == 0 ? "" : forgetAfterMillis + ";" + rules);
+    /** Returns the marks of other settings. */
+    public DeadlineMarks under(ExpirySettings others) {
+        return new DeadlineMarks(clock, others, takenOverPrefixes);
     }
 
-    private static int hashOf(String settings) {
-        long hash = UUID.nameUUIDFromBytes(settings.getBytes(StandardCharsets.UTF_8))
-                .getLeastSignificantBits();
-        return (int) Math.max(1, Store.Head.stamped(0, (int) hash));
+    private static String prefixOf(int stamp) {
+        return String.format(Locale.ROOT, "%s%06x/", PREFIX, stamp);
+    }
+
+    private static String nameOf(int stamp, long dueMillis) {
+        return prefixOf(stamp) + Hex.of(Math.max(0, dueMillis));
     }
 
     /** Returns whether the application has named a space as its own in {@code takeOverExpiry}. */
@@ -142,28 +137,45 @@ public final class DeadlineMarks {
                         Math.max(read.lastMillis, ByteBuffer.wrap(value).getLong()));
     }
 
-    /** Returns the spaces of the earliest marks that are due, once for each mark. */
-    public List<String> dueSpaces(Store store, int limit) {
-        return store.marksBetween(name(0), name(now()), limit).stream()
-                .map(Store.Mark::space)
+    /** Returns the earliest marks of a stamp between two times, which are included. */
+    public static List<Deadline> between(Store store, int stamp, long fromMillis, long toMillis, int limit) {
+        return store.marksBetween(nameOf(stamp, fromMillis), nameOf(stamp, toMillis), limit).stream()
+                .map(DeadlineMarks::parse)
                 .toList();
     }
 
-    /** Returns the marks of a space, the earliest first. */
-    public List<Deadline> read(Store store, String space) {
-        List<Store.Mark> page = store.marks(space, prefix, "", PAGE);
-        List<Store.Mark> all = new ArrayList<>(page);
-        while (page.size() == PAGE) {
-            page = store.marks(space, prefix, page.get(PAGE - 1).name(), PAGE);
-            all.addAll(page);
+    /** Returns the earliest mark of each stamp in the store, with one query for each. */
+    public static List<Deadline> earliestOfEachStamp(Store store) {
+        List<Deadline> all = new ArrayList<>();
+        int stamp = 0;
+        while (stamp <= LAST_STAMP) {
+            List<Store.Mark> next = store.marksBetween(nameOf(stamp, 0), nameOf(LAST_STAMP, Long.MAX_VALUE), 1);
+            if (next.isEmpty()) {
+                break;
+            }
+            Deadline earliest = parse(next.get(0));
+            all.add(earliest);
+            stamp = earliest.stamp + 1;
         }
-        return all.stream().map(this::parse).toList();
+        return all;
     }
 
-    private Deadline parse(Store.Mark mark) {
+    /** Returns the marks of a space, sorted by their stamps and then by their times. */
+    public static List<Deadline> read(Store store, String space) {
+        List<Store.Mark> page = store.marks(space, PREFIX, "", PAGE);
+        List<Store.Mark> all = new ArrayList<>(page);
+        while (page.size() == PAGE) {
+            page = store.marks(space, PREFIX, page.get(PAGE - 1).name(), PAGE);
+            all.addAll(page);
+        }
+        return all.stream().map(DeadlineMarks::parse).toList();
+    }
+
+    private static Deadline parse(Store.Mark mark) {
         ByteBuffer value =
                 mark.value().length < VALUE_BYTES ? ByteBuffer.allocate(VALUE_BYTES) : ByteBuffer.wrap(mark.value());
+        String[] name = mark.name().split("/", 3);
         return new Deadline(
-                mark, Long.parseLong(mark.name().substring(prefix.length()), 16), value.getLong(), value.getLong());
+                mark, Integer.parseInt(name[1], 16), Long.parseLong(name[2], 16), value.getLong(), value.getLong());
     }
 }
