@@ -7,8 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.SpacesBuilder;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,6 +30,21 @@ final class StoredDeadlinesTest {
     @EnumSource
     void dataThatIsDue_expiresInUnopenedSpaces_andOtherDataStays(SqliteOrigin origin, @TempDir Path directory)
             throws Exception {
+        checkExpiry(origin, directory, shop -> shop.takeOverExpiry(""));
+    }
+
+    @Test
+    void settingsThatAreAddedAtTheUpgrade_needNoFurtherStep(@TempDir Path directory) throws Exception {
+        checkExpiry(
+                SqliteOrigin.UPGRADED_IN_PLACE,
+                directory,
+                shop -> (release.equals("0.5.0") ? shop.takeOverExpiry("") : shop)
+                        .timeToLive("draft", Duration.ofDays(1))
+                        .forgetAfter(Duration.ofDays(90)));
+    }
+
+    private void checkExpiry(SqliteOrigin origin, Path directory, UnaryOperator<SpacesBuilder> settings)
+            throws Exception {
         Recordings.unzip(release + "-deadlines.zip", directory);
         Path file = directory.resolve("shop.db");
         origin.applyTo(file);
@@ -36,8 +54,7 @@ final class StoredDeadlinesTest {
             assertEquals(Set.of("milk"), observer.space("ann").set("cart").snapshot());
             assertEquals(2, observer.space("codes").expiringMap("codes").size());
 
-            try (Spaces shop = DeadlinesProgram.shop(file, 40)
-                    .takeOverExpiry("")
+            try (Spaces shop = settings.apply(DeadlinesProgram.shop(file, 40))
                     .pollEvery(Duration.ofMillis(10))
                     .open()) {
                 Waiting.untilEqual(
