@@ -324,18 +324,6 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/benchmarks.jar</outputFile>
-              <filters combine.children="append">
-                <!-- Most of Hazelcast: its clients, its streams and bundled libraries, which the counter does not need. -->
-                <filter>
-                  <artifact>com.hazelcast:hazelcast</artifact>
-                  <excludes>
-                    <exclude>com/hazelcast/shaded/**</exclude>
-                    <exclude>com/hazelcast/client/**</exclude>
-                    <exclude>com/hazelcast/jet/**</exclude>
-                    <exclude>META-INF/services/**</exclude>
-                  </excludes>
-                </filter>
-              </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>org.openjdk.jmh.Main</mainClass>

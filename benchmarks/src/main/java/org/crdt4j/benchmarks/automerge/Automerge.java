@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.automerge;
 
+import java.util.Optional;
 import org.automerge.Document;
 import org.crdt4j.benchmarks.subject.CounterSubject;
 import org.crdt4j.benchmarks.subject.Library;
@@ -37,5 +38,10 @@ public final class Automerge implements Library {
     @Override
     public MapSubject map(int replica) {
         return new AutomergeMap(AutomergeDocument.empty(replica));
+    }
+
+    @Override
+    public Optional<Object> reloadedSet(Object state) {
+        return Optional.of(Document.load(((Document) state).save()));
     }
 }

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.crdt4j.benchmarks.report.AllocationLimits;
 import org.crdt4j.benchmarks.report.Archive;
 import org.crdt4j.benchmarks.report.Docs;
 import org.crdt4j.benchmarks.report.PerformancePage;
@@ -82,7 +83,7 @@ public final class BenchCommand {
             }
             case PAGE -> page(request);
             case CHECK -> check(request);
-            case WORKLOADS, CURVES, WORST, REPLICA, UPDATES, CHANGES, NETWORK, EDITORS -> measure(request);
+            case WORKLOADS, CURVES, WORST, REPLICA, UPDATES, CHANGES, SERVICE, NETWORK, EDITORS -> measure(request);
             case SPACES, CLIENTS -> {
                 Postgres.check(request.jdbc());
                 yield measure(request);
@@ -221,6 +222,10 @@ public final class BenchCommand {
         out.print(regression.text());
         if (!now.failed().isEmpty()) {
             throw BenchException.failure("no figure for " + String.join("; ", now.failed()));
+        }
+        List<String> exceeded = AllocationLimits.exceededIn(now.results());
+        if (!exceeded.isEmpty()) {
+            throw BenchException.failure(String.join("; ", exceeded));
         }
         if (regression.compared() == 0) {
             throw BenchException.failure("nothing that " + before.get().name() + " has was measured");

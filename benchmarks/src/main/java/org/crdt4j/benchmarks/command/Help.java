@@ -20,13 +20,14 @@ final class Help {
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes
           --updates        one update through a replica (W12), beside 0.1.0; about four minutes
           --changes        one change of a large object (W13), beside 0.2.0; under five minutes
+          --service        reads and writes of request threads (W14), beside 0.6.0, Pekko and Hazelcast; seven minutes
           --network        nodes on loopback sockets (W11, clusters, confirmed writes), in under six minutes
           --spaces         spaces on a private PostgreSQL, beside plain JDBC, in under 90 seconds; with --only million,
                            a million spaces in 256 MB of heap instead, in a few minutes
           --clients        clients of spaces over WebSockets, and history, in about a minute; needs PostgreSQL
           --editors        the server for Yjs editors beside Hocuspocus and y-websocket, in about seven minutes; needs npm
           --check          ours and the floor at 1,000 elements; fails if a ratio is 1.6 times the stored one, and
-                           beyond the noise
+                           beyond the noise, or if a read or a write of a replica allocates more than its limit
           --docs           measures nothing; generates the page and the reports from the stored results
           --help           this text
 

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.benchmarks.change.Release;
+import org.crdt4j.benchmarks.report.AllocationLimits;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Section;
+import org.crdt4j.benchmarks.service.Provider;
 import org.crdt4j.benchmarks.workload.Contender;
 import org.crdt4j.benchmarks.workload.MessageFormat;
 import org.crdt4j.benchmarks.workload.W7Wire;
@@ -50,6 +52,10 @@ final class Plan {
             if (request.wants(measure) && measure.isTimed()) {
                 plan.add(measure);
             }
+        }
+        if (request.task() == Request.Task.CHECK && request.only().isEmpty()) {
+            AllocationLimits.measures()
+                    .forEach(measure -> plan.steps.add(ServiceSteps.one(measure, Provider.OURS, 1, false)));
         }
         plan.addProbes();
         plan.addSpaces();
@@ -100,6 +106,7 @@ final class Plan {
             case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));
             case UPDATES -> steps.addAll(ManyObjects.updates(measure, request.mode(), efforts));
             case CHANGES -> changes(measure);
+            case SERVICE -> steps.addAll(ServiceSteps.all(measure, request.mode()));
             case PLAIN, CACHE ->
                 throw new IllegalStateException(measure.section() + " is measured as a part of the page");
             case STORAGE -> throw new IllegalStateException("storage is measured by a probe");
@@ -108,8 +115,9 @@ final class Plan {
 
     private void workload(Measure measure) {
         switch (measure) {
-            case COUNTER_INCREMENT, COUNTER_OPERATION -> contenders(measure, Map.of(), 0);
+            case COUNTER_INCREMENT, COUNTER_FIRST, COUNTER_OPERATION -> contenders(measure, Map.of(), 0);
             case COUNTER_JOIN -> upTo(REPLICAS).forEach(n -> contenders(measure, Map.of("replicas", "" + n), n));
+            case SET_JOIN_LOADED, SET_JOIN_UNRELATED -> contenders(measure, Map.of("size", "" + SMALL), SMALL);
             case WIRE_ENCODE, WIRE_DECODE -> formats(measure);
             case DELTA_ADD_ENCODE,
                     DELTA_ADD_DECODE,

@@ -54,6 +54,8 @@ record Request(
         UPDATES,
         /** Small changes of large objects. */
         CHANGES,
+        /** Reads and writes of request threads. */
+        SERVICE,
         /** Nodes on real sockets. */
         NETWORK,
         /** Clients of spaces, and history. */
@@ -78,6 +80,7 @@ record Request(
                 case REPLICA -> Section.Kind.REPLICA;
                 case UPDATES -> Section.Kind.UPDATES;
                 case CHANGES -> Section.Kind.CHANGES;
+                case SERVICE -> Section.Kind.SERVICE;
                 case CLIENTS -> Section.Kind.CLIENTS;
                 case NETWORK -> Section.Kind.NETWORK;
                 case EDITORS -> Section.Kind.EDITORS;

@@ -128,6 +128,7 @@ final class Session {
         ChainedOptionsBuilder options = new OptionsBuilder()
                 .include(step.pattern())
                 .forks(effort.forks())
+                .threads(Integer.parseInt(step.parameters().getOrDefault("threads", "1")))
                 .warmupIterations(effort.warmups())
                 .warmupTime(TimeValue.milliseconds(effort.millis()))
                 .measurementIterations(effort.iterations())

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.network;
 
-import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,18 +16,10 @@ import org.apache.pekko.cluster.ddata.PNCounterKey;
 import org.apache.pekko.cluster.ddata.Replicator;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
 import org.apache.pekko.pattern.Patterns;
+import org.crdt4j.benchmarks.pekko.LoopbackSystem;
 
 /** Pekko Distributed Data over Artery's TCP, with default settings. Its {@code WriteTo(2)} counts the writer's own node. */
 final class PekkoConfirmedWrites implements ConfirmedWrites {
-    private static final String CONFIGURATION = """
-        pekko.library-extensions = []
-        pekko.actor.provider = cluster
-        pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
-        pekko.cluster.jmx.enabled = off
-        pekko.loglevel = OFF
-        pekko.stdout-loglevel = OFF
-        pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
-        """;
 
     private final List<ActorSystem> systems = new ArrayList<>();
     private final List<Key<PNCounter>> keys = IntStream.range(0, WRITERS)
@@ -40,8 +31,7 @@ final class PekkoConfirmedWrites implements ConfirmedWrites {
 
     PekkoConfirmedWrites() throws IOException {
         for (int number = 0; number < NODES; number++) {
-            ActorSystem system = ActorSystem.create(
-                    "confirmed-writes", ConfigFactory.parseString(CONFIGURATION).withFallback(ConfigFactory.load()));
+            ActorSystem system = LoopbackSystem.start("confirmed-writes");
             systems.add(system);
             Cluster.get(system).join(Cluster.get(systems.get(0)).selfAddress());
         }

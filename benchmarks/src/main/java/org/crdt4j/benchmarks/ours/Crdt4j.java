@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.ours;
 
+import java.util.Optional;
 import org.crdt4j.benchmarks.subject.CounterSubject;
 import org.crdt4j.benchmarks.subject.Library;
 import org.crdt4j.benchmarks.subject.MapSubject;
@@ -22,5 +23,12 @@ public final class Crdt4j implements Library {
     @Override
     public MapSubject map(int replica) {
         return new OurMap(OurReplicas.id(replica));
+    }
+
+    @Override
+    public Optional<Object> reloadedSet(Object state) {
+        try (OurSetWire wire = new OurSetWire(state)) {
+            return Optional.of(wire.decode(wire.encode()));
+        }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.pekko;
 
+import java.util.Optional;
 import org.crdt4j.benchmarks.subject.CounterSubject;
 import org.crdt4j.benchmarks.subject.Library;
 import org.crdt4j.benchmarks.subject.MapSubject;
@@ -22,5 +23,12 @@ public final class PekkoDistributedData implements Library {
     @Override
     public MapSubject map(int replica) {
         return new PekkoMap(replica);
+    }
+
+    @Override
+    public Optional<Object> reloadedSet(Object state) {
+        try (PekkoSetWire wire = new PekkoSetWire(state)) {
+            return Optional.of(wire.decode(wire.encode()));
+        }
     }
 }

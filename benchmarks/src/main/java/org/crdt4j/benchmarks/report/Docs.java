@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The files generated from the stored results: the page on performance, and a report with pictures for each other suite. */
+/** The files generated from the stored results: the page on performance, the table of the README, and a report with pictures for each other suite. */
 public final class Docs {
 
     /** The directory of the results that are under version control. */
@@ -19,6 +21,10 @@ public final class Docs {
     public static final Path REPORTS = Path.of("benchmarks", "target", "results");
 
     static final Path PAGE = Path.of("docs", "reference", "performance.md");
+
+    static final Path README = Path.of("README.md");
+
+    private static final Pattern README_TABLE = Pattern.compile("(?m)^\\| JMH.*\\R(\\|.*\\R)+");
 
     private final Path repository;
     private final Map<Path, String> files = new TreeMap<>();
@@ -33,10 +39,22 @@ public final class Docs {
         for (SuiteResult result : Archive.read(repository.resolve(RESULTS)).results()) {
             if (result.kind() == Section.Kind.PAGE) {
                 files.put(PAGE, PerformancePage.read().render(result));
+                addReadme(result);
             } else {
                 RunPages.files(result).forEach((name, content) -> files.put(REPORTS.resolve(name), content));
             }
         }
+    }
+
+    private void addReadme(SuiteResult result) throws IOException {
+        Matcher table = README_TABLE.matcher(Files.readString(repository.resolve(README)));
+        if (!table.find()) {
+            throw new IOException(README + " has no table that begins with \"| JMH\"");
+        }
+        files.put(
+                README,
+                table.replaceFirst(
+                        Matcher.quoteReplacement(PerformancePage.readmeTable().render(result))));
     }
 
     /** Returns the files that are missing or differ, relative to the root. */

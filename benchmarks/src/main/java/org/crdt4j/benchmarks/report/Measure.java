@@ -15,6 +15,7 @@ import static org.crdt4j.benchmarks.report.Section.OBJECTS;
 import static org.crdt4j.benchmarks.report.Section.PAIR;
 import static org.crdt4j.benchmarks.report.Section.PLAIN;
 import static org.crdt4j.benchmarks.report.Section.REPLICAS;
+import static org.crdt4j.benchmarks.report.Section.SERVICE;
 import static org.crdt4j.benchmarks.report.Section.SIMULATED;
 import static org.crdt4j.benchmarks.report.Section.SPACES;
 import static org.crdt4j.benchmarks.report.Section.STORAGE;
@@ -34,6 +35,7 @@ import java.util.Optional;
  */
 public enum Measure {
     COUNTER_INCREMENT(WORKLOADS, "W1", "counter: one increment", "W1CounterIncrement.increment", Target.absolute(5)),
+    COUNTER_FIRST(WORKLOADS, "W1", "counter: one of the first 100 increments", "W1CounterIncrement.incrementNew"),
     COUNTER_OPERATION(
             WORKLOADS, "W1", "counter: one increment as an operation", "W1CounterIncrement.incrementByOperation"),
     COUNTER_JOIN(WORKLOADS, "W2", "counter: join of states of N replicas", "W2CounterJoin.join", Target.timesFloor(2)),
@@ -52,6 +54,8 @@ public enum Measure {
             Target.timesFloor(1.5),
             Target.timesFloor(1.3)),
     SET_JOIN(WORKLOADS, "W4", "set: join of full states", "W4SetJoin.join", Target.NONE, Target.timesFloor(0.5)),
+    SET_JOIN_LOADED(WORKLOADS, "W4", "set: join of a state that was loaded", "W4SetJoin.joinLoaded"),
+    SET_JOIN_UNRELATED(WORKLOADS, "W4", "set: join of an unrelated set", "W4SetJoin.joinUnrelated"),
     SET_DELTA(WORKLOADS, "W5", "set: one delta at N", "W5SetDelta.apply", Target.timesFloor(1.5)),
     MAP_BUILD(WORKLOADS, "W6", "map: N puts from empty", "W6Map.build", Target.timesFloor(3), Target.timesFloor(1.5)),
     MAP_PUT(WORKLOADS, "W6", "map: one put at N", "W6Map.putAtSize", Target.timesFloor(3), Target.timesFloor(1.5)),
@@ -176,6 +180,20 @@ public enum Measure {
     UPDATE_ADD_PUSHED(UPDATES, "W12", "add, with a message for peers", "W12Update.addPushed"),
     UPDATE_PUT(UPDATES, "W12", "put into one of N maps", "W12Update.put"),
     UPDATE_RECEIVE(UPDATES, "W12", "receive the increment of a peer", "W12Update.receive"),
+
+    SERVICE_GET(SERVICE, "reads", "get from a map", "W14Service.get"),
+    SERVICE_CONTAINS(SERVICE, "reads", "contains of a set", "W14Service.contains"),
+    SERVICE_FLAG(SERVICE, "reads", "read a flag", "W14Service.flag"),
+    SERVICE_REGISTER(SERVICE, "reads", "read a register", "W14Service.register"),
+    SERVICE_COUNTER(SERVICE, "reads", "read a counter", "W14Service.counter"),
+    SERVICE_COUNTER_BY_NAME(SERVICE, "reads", "find a counter by name and read it", "W14Service.counterByName"),
+    SERVICE_RECORD(SERVICE, "reads", "read an unchanged record", "W14Service.record"),
+    SERVICE_SPACE_GET(SERVICE, "reads", "get from a map of a loaded space", "W14Service.spaceGet"),
+    SERVICE_MIXED(SERVICE, "writes", "one put among 32 operations", "W14Service.mixed"),
+    SERVICE_PUT(SERVICE, "writes", "put into a map", "W14Service.put"),
+    SERVICE_INCREMENT(SERVICE, "writes", "find a counter by name and increment it", "W14Service.increment"),
+    SERVICE_TRANSACTION(SERVICE, "writes", "a transaction of both", "W14Service.transaction"),
+    SERVICE_STORED_PUT(SERVICE, "writes", "put with PROCESS_CRASH", "W14Service.storedPut"),
 
     CHANGE_NESTED_ADD(CHANGES, "W13", "add to a set in a mapOf", "W13Change.nestedAdd"),
     CHANGE_TRANSACTION(CHANGES, "W13", "a transaction: an increment and an add", "W13Change.transaction"),
@@ -380,7 +398,7 @@ public enum Measure {
     boolean allocatesOnlyItsOwn() {
         return switch (this) {
             case COUNTER_INCREMENT, SET_BUILD, MAP_BUILD, WIRE_ENCODE, WIRE_DECODE -> true;
-            default -> false;
+            default -> section == SERVICE;
         };
     }
 

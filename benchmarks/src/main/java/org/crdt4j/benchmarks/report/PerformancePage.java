@@ -70,7 +70,16 @@ public final class PerformancePage {
 
     /** {@return the page of the repository} */
     public static PerformancePage read() throws IOException {
-        try (InputStream in = Objects.requireNonNull(PerformancePage.class.getResourceAsStream(TEMPLATE), TEMPLATE)) {
+        return read(TEMPLATE);
+    }
+
+    /** Returns the table of the README, which repeats some cells of the page. */
+    static PerformancePage readmeTable() throws IOException {
+        return read("readme-table.md.in");
+    }
+
+    private static PerformancePage read(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(PerformancePage.class.getResourceAsStream(name), name)) {
             return new PerformancePage(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
     }

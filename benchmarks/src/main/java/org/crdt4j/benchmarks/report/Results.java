@@ -20,7 +20,7 @@ import org.crdt4j.benchmarks.report.Figure.Unit;
  */
 public final class Results {
 
-    private static final List<String> SIZE_PARAMETERS = List.of("size", "replicas", "bytes", "late");
+    private static final List<String> SIZE_PARAMETERS = List.of("size", "replicas", "bytes", "late", "threads");
     private static final List<String> CONTENDER_PARAMETERS = List.of("contender", "format", "shape", "order");
     private static final String ALLOCATION = "gc.alloc.rate.norm";
 
@@ -155,7 +155,6 @@ public final class Results {
                 entry.get("vmName").getAsString() + " " + entry.get("vmVersion").getAsString());
         JsonObject parameters = entry.has("params") ? entry.getAsJsonObject("params") : new JsonObject();
         JsonObject metric = entry.getAsJsonObject("primaryMetric");
-        double scale = nanosecondsIn(metric.get("scoreUnit").getAsString());
         double[] iterations = iterations(metric);
         Measure measure = measure(entry.get("benchmark").getAsString());
         int size = Integer.parseInt(parameter(parameters, SIZE_PARAMETERS, "0"));
@@ -165,20 +164,24 @@ public final class Results {
                 measure,
                 size,
                 contender,
-                median(iterations) * scale,
-                iterations[0] * scale,
-                iterations[iterations.length - 1] * scale,
+                median(iterations),
+                iterations[0],
+                iterations[iterations.length - 1],
                 Unit.NANOSECONDS,
                 allocated.getOrDefault(List.of(measure, size, contender), profiled));
     }
 
-    /** Returns the iterations of all forks in ascending order. */
+    /** Returns the iterations of all forks in nanoseconds for an operation, in ascending order. */
     private static double[] iterations(JsonObject metric) {
         List<Double> all = new ArrayList<>();
         for (JsonElement fork : metric.getAsJsonArray("rawData")) {
             fork.getAsJsonArray().forEach(iteration -> all.add(iteration.getAsDouble()));
         }
-        return all.stream().mapToDouble(Double::doubleValue).sorted().toArray();
+        String unit = metric.get("scoreUnit").getAsString();
+        return all.stream()
+                .mapToDouble(score -> unit.equals("ops/s") ? 1e9 / score : score * nanosecondsIn(unit))
+                .sorted()
+                .toArray();
     }
 
     private static double median(double[] sorted) {

@@ -90,6 +90,10 @@ public final class RunPages {
         for (Section section : tables(result)) {
             section(text, section.title(), plain(figures(result.results(), section)));
         }
+        section(
+                text,
+                "Allocated bytes an operation (W14)",
+                plain(new Table(new Comparison(result.results().figures(Section.SERVICE))).allocation()));
         List<String> behind = behind(result);
         if (run.kind() == Section.Kind.WORKLOADS || run.kind() == Section.Kind.NETWORK) {
             section(
@@ -110,6 +114,7 @@ public final class RunPages {
                         curves(result).stream(),
                         Stream.of(
                                 Section.TEXT,
+                                Section.SERVICE,
                                 Section.UPDATES,
                                 Section.OBJECTS,
                                 Section.STORAGE,

@@ -27,6 +27,8 @@ public enum Section {
     UPDATES(Kind.UPDATES, "One update through a replica (W12)"),
     /** W13: one small change of a large object. */
     CHANGES(Kind.CHANGES, "One change of a large object (W13)"),
+    /** W14: the reads and writes of request threads. */
+    SERVICE(Kind.SERVICE, "Time of an operation, for N threads together (W14)"),
     /** A replica with durable storage. */
     STORAGE(Kind.REPLICA, "Durable storage"),
     /** W11. */
@@ -84,6 +86,8 @@ public enum Section {
         UPDATES,
         /** Small changes of large objects. */
         CHANGES,
+        /** Reads and writes of request threads. */
+        SERVICE,
         /** Nodes on real sockets. */
         NETWORK,
         /** Clients of spaces, and history. */

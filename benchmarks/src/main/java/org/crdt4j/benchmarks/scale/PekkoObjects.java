@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.scale;
 
-import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.apache.pekko.cluster.ddata.ReplicatedData;
 import org.apache.pekko.cluster.ddata.Replicator;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
 import org.apache.pekko.pattern.Patterns;
+import org.crdt4j.benchmarks.pekko.LoopbackSystem;
 
 /**
  * The same objects in the replicator of one node. It is an actor, so all requests of a batch are sent before waiting for the first answer.
@@ -29,15 +29,6 @@ final class PekkoObjects implements Named {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int BATCH = 500;
-    private static final String CONFIGURATION = """
-        pekko.library-extensions = []
-        pekko.actor.provider = cluster
-        pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
-        pekko.cluster.jmx.enabled = off
-        pekko.loglevel = OFF
-        pekko.stdout-loglevel = OFF
-        pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
-        """;
 
     private final ActorSystem system;
     private final ActorRef replicator;
@@ -45,8 +36,7 @@ final class PekkoObjects implements Named {
     private long updates;
 
     PekkoObjects(int size) {
-        system = ActorSystem.create(
-                "objects", ConfigFactory.parseString(CONFIGURATION).withFallback(ConfigFactory.load()));
+        system = LoopbackSystem.start("objects");
         DistributedData data = DistributedData.get(system);
         replicator = data.replicator();
         node = data.selfUniqueAddress();

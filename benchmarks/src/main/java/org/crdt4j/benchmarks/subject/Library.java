@@ -3,6 +3,7 @@ package org.crdt4j.benchmarks.subject;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The types of a library, one replica each. Replicas are numbered from 0. A missing type throws {@link UnsupportedOperationException}; the
@@ -74,5 +75,10 @@ public interface Library {
             share.add(all[i]);
         }
         return share;
+    }
+
+    /** Returns the state of a set after it was encoded and decoded; empty if the library has no format of its own. */
+    default Optional<Object> reloadedSet(Object state) {
+        return Optional.empty();
     }
 }

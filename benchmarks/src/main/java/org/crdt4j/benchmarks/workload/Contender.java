@@ -26,9 +26,15 @@ public enum Contender {
     /** This library. */
     OURS(Crdt4j::new, Participation.inAll()),
     /** Plain arrays and collections without replication. */
-    FLOOR(PlainCollections::new, Participation.in(Participation.COUNTERS, Participation.SETS, Participation.MAPS)),
+    FLOOR(
+            PlainCollections::new,
+            Participation.in(
+                    Participation.COUNTERS, Participation.SETS, Participation.MAPS, Participation.OTHER_JOINS)),
     /** Pekko Distributed Data. */
-    PEKKO(PekkoDistributedData::new, Participation.in(Participation.COUNTERS, Participation.SETS, Participation.MAPS)),
+    PEKKO(
+            PekkoDistributedData::new,
+            Participation.in(
+                    Participation.COUNTERS, Participation.SETS, Participation.MAPS, Participation.OTHER_JOINS)),
     /** Hazelcast. */
     HAZELCAST(Hazelcast::new, Participation.in(Participation.COUNTERS)),
     /** wurmloch-crdt, where an add searches the whole set. */
@@ -47,7 +53,7 @@ public enum Contender {
     /** Kofre, where an update or a delta of a set visits all elements: 300 milliseconds at 100,000. */
     KOFRE(
             Kofre::new,
-            Participation.in(Participation.COUNTERS, Participation.SETS, Participation.MAPS)
+            Participation.in(Participation.COUNTERS, Participation.SETS, Participation.MAPS, Participation.OTHER_JOINS)
                     .upTo(Participation.QUADRATIC, Measure.SET_BUILD)
                     .upTo(10_000, Measure.SET_ADD, Measure.SET_JOIN, Measure.SET_DELTA)),
     /** Atomix. */
@@ -55,8 +61,9 @@ public enum Contender {
     /** Automerge, if its native library can be loaded; its memory is outside the Java heap. */
     AUTOMERGE(
             Automerge::new,
-            Participation.in(Participation.COUNTERS, Participation.SETS, Participation.MAPS)
-                    .without(Measure.SET_HEAP, Measure.MAP_HEAP)
+            Participation.in(Participation.COUNTERS, Participation.SETS, Participation.MAPS, Participation.OTHER_JOINS)
+                    .without(Measure.SET_HEAP, Measure.MAP_HEAP, Measure.COUNTER_INCREMENT)
+                    .upTo(0, Measure.COUNTER_FIRST)
                     .upTo(64, Measure.COUNTER_JOIN)
                     .where(Automerge::loads));
 

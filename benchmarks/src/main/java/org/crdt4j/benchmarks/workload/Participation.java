@@ -18,6 +18,7 @@ final class Participation {
     static final Set<Measure> COUNTERS = Set.of(Measure.COUNTER_INCREMENT, Measure.COUNTER_JOIN);
     static final Set<Measure> SETS =
             Set.of(Measure.SET_BUILD, Measure.SET_ADD, Measure.SET_JOIN, Measure.SET_DELTA, Measure.SET_HEAP);
+    static final Set<Measure> OTHER_JOINS = Set.of(Measure.SET_JOIN_LOADED, Measure.SET_JOIN_UNRELATED);
     static final Set<Measure> MAPS =
             Set.of(Measure.MAP_BUILD, Measure.MAP_PUT, Measure.MAP_JOIN, Measure.MAP_DELTA, Measure.MAP_HEAP);
 

@@ -10,12 +10,15 @@ import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.Blackhole;
 
 /** W1: one replica of a PN-counter increments by one and returns its delta, or its operation. */
 @BenchmarkMode(Mode.AverageTime)
@@ -27,7 +30,32 @@ import org.openjdk.jmh.annotations.Warmup;
         jvmArgsAppend = {"-Xms4g", "-Xmx4g", "-XX:+AlwaysPreTouch", Contender.JVM_ARGUMENT})
 public class W1CounterIncrement {
 
-    /** The counter, which is never reset, since the cost does not depend on its value. */
+    private static final int FIRST = 100;
+
+    /** A new counter for each invocation, for a library in which an increment costs more with each earlier one. */
+    @State(Scope.Thread)
+    public static class NewCounter {
+
+        /** The implementation to measure. */
+        @Param({"OURS", "AUTOMERGE"})
+        public Contender contender;
+
+        CounterSubject counter;
+
+        /** Starts from zero. */
+        @Setup(Level.Invocation)
+        public void build() {
+            counter = contender.library().counter(0, 3);
+        }
+
+        /** Releases the counter. */
+        @TearDown(Level.Invocation)
+        public void release() {
+            counter.release();
+        }
+    }
+
+    /** A counter that is never reset, for the libraries that keep no history. */
     @State(Scope.Thread)
     public static class Counter {
 
@@ -65,6 +93,15 @@ public class W1CounterIncrement {
     @Benchmark
     public Object increment(Counter state) {
         return state.counter.increment();
+    }
+
+    /** Makes the first increments of a counter; the time is per increment. */
+    @Benchmark
+    @OperationsPerInvocation(FIRST)
+    public void incrementNew(NewCounter state, Blackhole deltas) {
+        for (int i = 0; i < FIRST; i++) {
+            deltas.consume(state.counter.increment());
+        }
     }
 
     /** Increments and returns the operation, tagged for causal delivery. */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.workload;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.benchmarks.subject.Elements;
+import org.crdt4j.benchmarks.subject.Library;
 import org.crdt4j.benchmarks.subject.SetSubject;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -45,7 +48,55 @@ public class W4SetJoin {
         }
     }
 
-    /** One join. */
+    /** The state of the other replica, as it is after a transfer. */
+    @State(Scope.Benchmark)
+    public static class Loaded {
+
+        Object state;
+
+        /** Loads it from bytes. For a library without a format, it repeats the same changes on new objects. */
+        @Setup(Level.Trial)
+        public void build(SetScenario scenario) {
+            state = scenario.library.reloadedSet(scenario.right).orElseGet(() -> {
+                SetScenario twin = new SetScenario();
+                twin.contender = scenario.contender;
+                twin.size = scenario.size;
+                twin.build();
+                return twin.right;
+            });
+        }
+    }
+
+    /** A set of the same size, with other elements and another writer. */
+    @State(Scope.Benchmark)
+    public static class Unrelated {
+
+        Object state;
+
+        /** Fills it. */
+        @Setup(Level.Trial)
+        public void build(SetScenario scenario) {
+            SetSubject other = scenario.library.set(Library.FILLERS);
+            other.addAll(List.of(Elements.base(2 * scenario.size)).subList(scenario.size, 2 * scenario.size));
+            state = other.state();
+        }
+    }
+
+    /** Joins a state that shares no memory with the set. The time does not include decoding. */
+    @Benchmark
+    public Object joinLoaded(Loaded right, LeftSide left) {
+        left.set.join(right.state);
+        return left.set;
+    }
+
+    /** Joins a set that has no element in common with this one. */
+    @Benchmark
+    public Object joinUnrelated(Unrelated right, LeftSide left) {
+        left.set.join(right.state);
+        return left.set;
+    }
+
+    /** The best case: both sides are copies of one set in this process. */
     @Benchmark
     public Object join(SetScenario scenario, LeftSide left) {
         left.set.join(scenario.right);

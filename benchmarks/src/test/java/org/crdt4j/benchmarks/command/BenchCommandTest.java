@@ -71,7 +71,7 @@ class BenchCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--curves", "--worst", "--replica", "--updates", "--changes"})
+    @ValueSource(strings = {"--curves", "--worst", "--replica", "--updates", "--changes", "--service"})
     @Tag("long")
     void smoke_ofTheOtherTasks_runsEachBenchmark_andKeepsNothing(String task) throws IOException {
         assertEquals(0, run("--smoke", task), err::toString);

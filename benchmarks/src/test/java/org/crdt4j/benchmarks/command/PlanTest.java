@@ -68,6 +68,7 @@ class PlanTest {
         plan("--replica").steps().forEach(step -> made.add(step.measure()));
         plan("--updates").steps().forEach(step -> made.add(step.measure()));
         plan("--changes").steps().forEach(step -> made.add(step.measure()));
+        plan("--service").steps().forEach(step -> made.add(step.measure()));
         PagePart.CACHE.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         PagePart.PLAIN.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         for (Measure measure : Measure.values()) {
@@ -128,6 +129,7 @@ class PlanTest {
     void check_isShort_andLeavesOutPeers() throws BenchException {
         Plan plan = plan("--check");
         assertEquals(Set.of("OURS", "FLOOR"), values(plan, Measure.SET_JOIN, "contender"));
+        assertEquals(Set.of("OURS"), values(plan, Measure.SERVICE_PUT, "contender"));
         assertTrue(plan.probes().isEmpty());
         assertTrue(plan.seconds() < TEN_MINUTES / 2, () -> "it takes " + Durations.text(plan.seconds()));
     }
@@ -167,7 +169,8 @@ class PlanTest {
 
     @Test
     void smoke_startsNoProcess() throws BenchException {
-        for (String task : List.of("--machine=x", "--curves", "--worst", "--replica", "--updates", "--changes")) {
+        for (String task :
+                List.of("--machine=x", "--curves", "--worst", "--replica", "--updates", "--changes", "--service")) {
             Plan plan = plan("--smoke", task);
             assertFalse(plan.steps().isEmpty());
             assertTrue(plan.probes().isEmpty());

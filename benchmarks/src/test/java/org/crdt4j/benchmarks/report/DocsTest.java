@@ -28,6 +28,15 @@ class DocsTest {
     }
 
     @Test
+    void readme_repeatsFiguresOfThePage() throws IOException {
+        assertFalse(
+                new Docs(REPOSITORY).stale().contains(Docs.README), "run ./crdt bench --docs and commit the README");
+        assertTrue(PerformancePage.read()
+                .cells()
+                .containsAll(PerformancePage.readmeTable().cells()));
+    }
+
+    @Test
     void page_showsEachFigureOnce() throws IOException {
         List<PerformancePage.Cell> cells = PerformancePage.read().cells();
         assertEquals(cells.stream().distinct().toList(), cells);
@@ -37,12 +46,14 @@ class DocsTest {
     void docs_areWrittenOnce_andAChangeByHandIsSeen() throws IOException {
         Path results = Files.createDirectories(folder.resolve(Docs.RESULTS));
         Files.copy(REPOSITORY.resolve(Docs.RESULTS).resolve("page.json"), results.resolve("page.json"));
+        Files.writeString(folder.resolve(Docs.README), "Before\n\n| JMH |\n| old |\n\nAfter\n");
         Files.writeString(
                 results.resolve("workloads.json"),
                 SuiteResult.of(ReportTest.run(ReportTest.RAW)).json());
         assertTrue(new Docs(folder).write().containsAll(List.of(Docs.REPORTS.resolve("workloads.svg"), Docs.PAGE)));
         String page = Files.readString(folder.resolve(Docs.PAGE));
         assertFalse(page.contains("{{"), page);
+        assertTrue(Files.readString(folder.resolve(Docs.README)).matches("(?s)Before\n\n. JMH, .* ns .*\n\nAfter\n"));
         assertEquals(List.of(), new Docs(folder).write());
         Files.writeString(folder.resolve(Docs.PAGE), page + "more");
         assertEquals(List.of(Docs.PAGE), new Docs(folder).stale());

@@ -105,6 +105,30 @@ class SetScenarioTest {
         assertEquals(SIZE, scenario.base.size());
     }
 
+    static List<Contender> joinersOfOtherSets() {
+        return Contender.takingPart(Measure.SET_JOIN_LOADED, SIZE);
+    }
+
+    @ParameterizedTest
+    @MethodSource("joinersOfOtherSets")
+    void loadedState_joinsLikeTheOriginal_andAnUnrelatedOneAddsAllItsElements(Contender contender) {
+        SetScenario scenario = scenario(contender);
+        W4SetJoin.LeftSide left = new W4SetJoin.LeftSide();
+        W4SetJoin.Loaded loaded = new W4SetJoin.Loaded();
+        W4SetJoin.Unrelated unrelated = new W4SetJoin.Unrelated();
+        loaded.build(scenario);
+        unrelated.build(scenario);
+
+        left.copy(scenario);
+        new W4SetJoin().joinLoaded(loaded, left);
+        assertEquals(SIZE + (contender == Contender.FLOOR ? 2 : 1) * SHARE, left.set.size());
+        assertEquals(contender == Contender.FLOOR, left.set.contains(scenario.removed[0]));
+
+        left.copy(scenario);
+        new W4SetJoin().joinUnrelated(unrelated, left);
+        assertEquals(2 * SIZE + SHARE, left.set.size());
+    }
+
     private static void assertHolds(SetSubject set, String[] elements) {
         for (String element : elements) {
             assertTrue(set.contains(element), element);
