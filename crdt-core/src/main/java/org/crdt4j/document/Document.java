@@ -195,6 +195,12 @@ public final class Document
         return lacksRecord(Policy.ofAny(type)) ? Optional.empty() : Optional.of(readAny(type));
     }
 
+    /** Returns whether a read with a policy has ever given a record that the application could change. */
+    @InternalApi
+    public boolean hasReadMutable(Policy<?> policy) {
+        return bound(policy).hasMutableRecords();
+    }
+
     private boolean lacksRecord(Policy<?> policy) {
         return isVacant() || new OutermostRecord(this, policy).isRemoved();
     }

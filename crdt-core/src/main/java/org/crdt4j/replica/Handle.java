@@ -78,6 +78,12 @@ public abstract sealed class Handle<V, C>
         return (V) object.ask(Crdt::value);
     }
 
+    /** Like {@link #current}, but without a lock if the object is unchanged. The value has to be small, or to take constant time. */
+    @SuppressWarnings("unchecked") // each subclass determines the type of its value
+    final V lookUpValue() {
+        return (V) object.lookUp(Lookups.VALUE);
+    }
+
     final void deleteObject() {
         object.delete();
     }

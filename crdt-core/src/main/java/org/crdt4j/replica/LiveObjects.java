@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.codec.ClassLayout;
+import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
@@ -23,9 +25,11 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.DottedEntry;
+import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.store.Published;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Visibility;
 import org.crdt4j.replica.types.Traces;
@@ -43,6 +47,7 @@ final class LiveObjects implements ObjectAccess {
 
     private final ObjectStore objects;
     private final Visibility visibility;
+    private final ForeignClasses classes;
     private final ReplicaLock replicaLock;
     private final Updates updates;
     private final Listeners listeners;
@@ -50,11 +55,14 @@ final class LiveObjects implements ObjectAccess {
     private final RightsRequests rights;
     private final Upkeep upkeep;
     final CloseListeners closeListeners = new CloseListeners();
+
+    /* Written under the lock. A thread reads it without the lock only to rule out that it is in a transaction itself. */
     private @Nullable Draft transaction;
 
     LiveObjects(
             ObjectStore objects,
             Visibility visibility,
+            ForeignClasses classes,
             ReplicaLock replicaLock,
             Updates updates,
             Listeners listeners,
@@ -63,6 +71,7 @@ final class LiveObjects implements ObjectAccess {
             Upkeep upkeep) {
         this.objects = objects;
         this.visibility = visibility;
+        this.classes = classes;
         this.replicaLock = replicaLock;
         this.updates = updates;
         this.listeners = listeners;
@@ -94,6 +103,68 @@ final class LiveObjects implements ObjectAccess {
             String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
         Objects.requireNonNull(query, "query");
         return replicaLock.reading(() -> present(object, type).hold(query));
+    }
+
+    @Override
+    public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R lookUp(
+            ReplicatedObject<T, D, C> object, Lookup<? super T, ?, R> query, Object key) {
+        ObjectEntry<T, D, C> entry = replicaLock.isInside() ? null : readable(object);
+        return entry != null
+                ? entry.lookUp(query, key, visibility)
+                : ask(object.name(), object.type(), live -> query.inObject().apply(live, key));
+    }
+
+    /** Returns what the object of a handle has published; null if there is nothing, or the caller has to see its own transaction. */
+    @Nullable
+    Published published(ReplicatedObject<?, ?, ?> object) {
+        if (transaction != null && replicaLock.isInside()) {
+            return null;
+        }
+        ObjectEntry<?, ?, ?> entry = object.recent;
+        if (entry == null) {
+            entry = readable(object);
+        }
+        return entry == null ? null : entry.published();
+    }
+
+    /* Needs no lock. Returns null if the object is absent or unreadable. */
+    @SuppressWarnings("unchecked") // the entry was found by the name of the type
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> @Nullable ObjectEntry<T, D, C> readable(
+            ReplicatedObject<T, D, C> object) {
+        var entry =
+                (ObjectEntry<T, D, C>) objects.peek(object.name(), object.type().name());
+        if (entry == null || !entry.isReadable()) {
+            return null;
+        }
+        if (object.recent != entry && object.isIssuedBy(this)) {
+            object.recent = entry;
+        }
+        return entry;
+    }
+
+    @Override
+    public Object readRecord(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
+        Object result = PublishedRecords.find(published(object), query, mapping, classes.all());
+        return result != null ? result : readAndPublish(object, query, mapping);
+    }
+
+    private Object readAndPublish(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
+        Function<Document, Object> reader = document -> query.apply(document, mapping);
+        if (replicaLock.isInside()) {
+            return read(object.name(), Document.type(), reader);
+        } else if (query != RecordQuery.READ && objects.peek(object.name()) == null) {
+            return reader.apply(objects.prepare(object.name(), Document.type()).crdt()); // this builds no record
+        }
+        return replicaLock.reading(() -> {
+            ObjectEntry<Document, ?, ?> entry = entry(object).as(Document.type());
+            List<ClassLayout> layouts = classes.all();
+            Object result = entry.hold(reader);
+            if (query.isShareable(entry.crdt(), mapping)) {
+                entry.publish(new PublishedRecords(
+                        query, mapping, layouts, result, PublishedRecords.retained(entry.published())));
+            }
+            return result;
+        });
     }
 
     /* inside a transaction, this includes its writes so far */

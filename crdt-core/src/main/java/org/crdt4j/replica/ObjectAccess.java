@@ -7,6 +7,8 @@ import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.document.Document;
+import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Mutator;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,17 @@ interface ObjectAccess {
     default <T extends Crdt<D, C>, D extends Delta<D>, C, R> R ask(
             String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
         return read(object, type, query);
+    }
+
+    /** Like {@link #ask}, for a query that an unchanged object can answer without a lock. */
+    default <T extends Crdt<D, C>, D extends Delta<D>, C, R> R lookUp(
+            ReplicatedObject<T, D, C> object, Lookup<? super T, ?, R> query, Object key) {
+        return read(object.name(), object.type(), live -> query.inObject().apply(live, key));
+    }
+
+    /** Like {@link #read}, for a query that an unchanged document can answer without a lock. */
+    default Object readRecord(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
+        return read(object.name(), Document.type(), document -> query.apply(document, mapping));
     }
 
     /** Runs an arbitrary query, which may read other objects too. */

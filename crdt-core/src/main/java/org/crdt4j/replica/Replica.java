@@ -209,7 +209,15 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 journal);
         Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, lateChanges, journal);
         objects = new LiveObjects(
-                state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
+                state.objects(),
+                state.visibility(),
+                state.foreignClasses(),
+                replicaLock,
+                updates,
+                listeners,
+                lookup,
+                rights,
+                ofWrites);
 
         succession = new Succession(retirement, automation);
 

@@ -114,8 +114,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     default <E> ReplicatedSet<E> set(String object) {
         return new ReplicatedSet<>(
                 object(object, AddWinsSet.<E>type()),
-                AddWinsSet::contains,
-                AddWinsSet::size,
                 AddWinsSet::add,
                 AddWinsSet::addAll,
                 AddWinsSet::remove,
@@ -132,8 +130,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     default <E> ReplicatedSet<E> removeWinsSet(String object) {
         return new ReplicatedSet<>(
                 object(object, RemoveWinsSet.<E>type()),
-                RemoveWinsSet::contains,
-                RemoveWinsSet::size,
                 RemoveWinsSet::add,
                 RemoveWinsSet::addAll,
                 RemoveWinsSet::remove,
@@ -150,8 +146,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     default <E> ReplicatedSet<E> lastWriterWinsSet(String object) {
         return new ReplicatedSet<>(
                 object(object, LastWriterWinsSet.<E>type()),
-                LastWriterWinsSet::contains,
-                LastWriterWinsSet::size,
                 LastWriterWinsSet::add,
                 (set, elements) -> elements.forEach(set::add),
                 LastWriterWinsSet::remove,
@@ -167,8 +161,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     default <E> ReplicatedSet<E> twoPhaseSet(String object) {
         return new ReplicatedSet<>(
                 object(object, TwoPhaseSet.<E>type()),
-                TwoPhaseSet::contains,
-                TwoPhaseSet::size,
                 TwoPhaseSet::add,
                 TwoPhaseSet::addAll,
                 TwoPhaseSet::remove,

@@ -11,6 +11,7 @@ import org.crdt4j.counter.CounterMap;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.platform.Exact;
 
 /**
  * A handle of a map with a counter for each key. Concurrent changes all count; removing a key cancels exactly the changes seen here.
@@ -38,7 +39,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
      */
     public long get(Object key) {
         Objects.requireNonNull(key, "key");
-        return object.ask(map -> map.get(key));
+        return Exact.toLong(object.lookUp(Lookups.COUNTS_GET, key));
     }
 
     /**
@@ -96,7 +97,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
 
     /** Returns the number of keys. */
     public int size() {
-        return object.ask(CounterMap::size);
+        return object.lookUp(Lookups.COUNTS_SIZE);
     }
 
     /**
@@ -121,7 +122,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     }
 
     private Optional<BigInteger> find(Object key) {
-        return object.ask(map -> map.containsKey(key) ? Optional.of(map.bigValue(key)) : Optional.empty());
+        return object.lookUp(Lookups.COUNTS_FIND, key);
     }
 
     /**
@@ -130,7 +131,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
      * @return an immutable snapshot, taken in O(1)
      */
     public Map<K, BigInteger> snapshot() {
-        return current();
+        return lookUpValue();
     }
 
     /** Deletes the map with all counts seen here; concurrent counts survive. */

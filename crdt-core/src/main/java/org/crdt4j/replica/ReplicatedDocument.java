@@ -49,7 +49,13 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @throws ArithmeticException if a number does not fit into its component
      */
     public <R extends Record> R read(Class<R> type) {
-        return read(Policy.of(type));
+        return readAny(type);
+    }
+
+    /** Like {@link #read(Class)}, for a record or a Kotlin data class. */
+    @InternalApi
+    public <T> T readAny(Class<T> type) {
+        return type.cast(object.readRecord(RecordQuery.READ, type));
     }
 
     /**
@@ -61,21 +67,29 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @throws org.crdt4j.error.IncompatibleTypeException if a field holds a value of another class than its component
      * @throws ArithmeticException if a number does not fit into its component
      */
+    @SuppressWarnings("unchecked") // a policy reads records of its class
     public <R extends Record> R read(Policy<R> policy) {
-        return object.read(document -> document.read(policy));
+        return (R) object.readRecord(RecordQuery.READ, policy);
     }
 
     /**
      * Returns whether the document has a field at this replica. It has none before its first write and after {@link #delete}. It has one after the write of any record, and after an edit beside a deletion, even if {@link #find} is empty.
      */
     public boolean exists() {
-        return object.read(document -> !document.isVacant());
+        return (Boolean) object.readRecord(RecordQuery.EXISTS, Document.class);
     }
 
     /** Like {@link #read(Class)}, but empty if the document does not {@linkplain #exists exist}. It is also empty if one replica has
      * deleted the document while another changed the record, and what is left is no whole record. */
     public <R extends Record> Optional<R> find(Class<R> type) {
-        return object.read(document -> document.findAny(type));
+        return findAny(type);
+    }
+
+    /** Like {@link #find}, for a record or a Kotlin data class. */
+    @InternalApi
+    @SuppressWarnings("unchecked") // the record has the class that was asked for
+    public <T> Optional<T> findAny(Class<T> type) {
+        return (Optional<T>) object.readRecord(RecordQuery.FIND, type);
     }
 
     /**

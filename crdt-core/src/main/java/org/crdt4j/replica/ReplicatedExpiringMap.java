@@ -109,9 +109,10 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
      *
      * @return its current value, empty if the key is absent or has expired here
      */
+    @SuppressWarnings("unchecked") // one lookup serves all classes of values
     public Optional<V> get(Object key) {
         Objects.requireNonNull(key, "key");
-        return object.ask(map -> map.get(key));
+        return (Optional<V>) object.lookUp(Lookups.EXPIRING_GET, key);
     }
 
     /**
@@ -120,7 +121,7 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
      * @return the number of keys that have not expired here
      */
     public int size() {
-        return object.ask(ExpiringMap::size);
+        return object.lookUp(Lookups.EXPIRING_SIZE);
     }
 
     /**
@@ -150,7 +151,7 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
      * @return an immutable snapshot, taken in O(1)
      */
     public Map<K, V> snapshot() {
-        return current();
+        return lookUpValue();
     }
 
     /** Deletes the map with all entries seen here; concurrent puts survive. */

@@ -28,7 +28,7 @@ public final class ReplicatedExtremeRegister<V extends Comparable<? super V>>
      * @return the greatest or the least of all assigned values, empty if there is none
      */
     public Optional<V> value() {
-        return current();
+        return lookUpValue();
     }
 
     /**

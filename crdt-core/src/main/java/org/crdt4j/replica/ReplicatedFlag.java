@@ -30,7 +30,7 @@ public final class ReplicatedFlag extends Handle<Boolean, ValueChange<Boolean>> 
      * @return whether it is; it is initially off
      */
     public boolean isEnabled() {
-        return current();
+        return lookUpValue();
     }
 
     /** Turns the flag on. */

@@ -13,6 +13,6 @@ import org.crdt4j.set.GrowOnlySet;
 public final class ReplicatedGrowOnlySet<E> extends SetHandle<E> {
 
     ReplicatedGrowOnlySet(ReplicatedObject<GrowOnlySet<E>, Elements<E>, SetChange<E>> object) {
-        super(object, GrowOnlySet::contains, GrowOnlySet::size, GrowOnlySet::add, GrowOnlySet::addAll);
+        super(object, GrowOnlySet::add, GrowOnlySet::addAll);
     }
 }

@@ -45,9 +45,10 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
      *
      * @return its current value, empty if the key is absent
      */
+    @SuppressWarnings("unchecked") // one lookup serves all classes of values
     public Optional<V> get(Object key) {
         Objects.requireNonNull(key, "key");
-        return object.ask(map -> map.get(key));
+        return (Optional<V>) object.lookUp(Lookups.MAP_GET, key);
     }
 
     /**
@@ -153,7 +154,7 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
 
     /** Returns the number of keys. */
     public int size() {
-        return object.ask(LastWriterWinsMap::size);
+        return object.lookUp(Lookups.MAP_SIZE);
     }
 
     /**
@@ -183,7 +184,7 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
      * @return an immutable snapshot, taken in O(1)
      */
     public Map<K, V> snapshot() {
-        return current();
+        return lookUpValue();
     }
 
     /** Deletes the map with all entries seen here; concurrent puts survive. */

@@ -117,7 +117,7 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
         @Override
         public boolean containsKey(Object key) {
             Objects.requireNonNull(key, "key");
-            return object.ask(map -> map.containsKey(key));
+            return object.lookUp(Lookups.NESTED_HAS_KEY, key);
         }
 
         @Override
@@ -141,7 +141,7 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
         public Set<K> keys() {
             return new SetView<>(
                     this::containsKey,
-                    () -> object.ask(map -> map.keys().size()),
+                    () -> object.lookUp(Lookups.NESTED_SIZE),
                     () -> object.ask(ObservedRemoveMap::keys));
         }
 

@@ -57,7 +57,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     public boolean contains(Object key, Object value) {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(value, "value");
-        return object.ask(map -> map.contains(key, value));
+        return object.lookUp(Lookups.MULTI_CONTAINS, Map.entry(key, value));
     }
 
     /**
@@ -69,7 +69,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
         Objects.requireNonNull(key, "key");
         return new SetView<>(
                 value -> contains(key, value),
-                () -> object.ask(map -> map.get(key).size()),
+                () -> object.lookUp(Lookups.MULTI_VALUE_COUNT, key),
                 () -> snapshot().getOrDefault(key, Set.of()));
     }
 
@@ -77,7 +77,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     public Map<K, Set<V>> view() {
         return new MapView<>(
                 key -> Optional.ofNullable(snapshot().get(key)),
-                () -> object.ask(map -> map.keys().size()),
+                () -> object.lookUp(Lookups.MULTI_KEY_COUNT),
                 this::snapshot);
     }
 
@@ -88,8 +88,8 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
      */
     public Set<K> keys() {
         return new SetView<>(
-                key -> object.ask(map -> map.keys().contains(key)),
-                () -> object.ask(map -> map.keys().size()),
+                key -> object.lookUp(Lookups.MULTI_HAS_KEY, key),
+                () -> object.lookUp(Lookups.MULTI_KEY_COUNT),
                 () -> snapshot().keySet());
     }
 
@@ -104,7 +104,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
      * @return an immutable snapshot, taken in O(1), in which no set is empty
      */
     public Map<K, Set<V>> snapshot() {
-        return current();
+        return lookUpValue();
     }
 
     /** Deletes the map with all entries seen here; concurrent puts survive. */

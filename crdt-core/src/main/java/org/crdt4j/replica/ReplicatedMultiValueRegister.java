@@ -27,7 +27,7 @@ public final class ReplicatedMultiValueRegister<V> extends Handle<Set<V>, ValueC
      * order at every replica
      */
     public Set<V> values() {
-        return current();
+        return lookUpValue();
     }
 
     /**

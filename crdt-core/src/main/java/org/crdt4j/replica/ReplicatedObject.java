@@ -11,6 +11,7 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Mutator;
@@ -30,7 +31,8 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     private final String name;
     private final CrdtType<T, D, C> type;
 
-    /* the entry of the previous update, which saves a lookup; guarded by the lock of the replica that issued this handle */
+    /* The entry of the previous use, which saves a search by name. Threads share it without a lock, so it may be outdated. An update checks
+     * that under the replica's lock, and a reader finds nothing published in an outdated entry. */
     @Nullable
     ObjectEntry<T, D, C> recent;
 
@@ -59,6 +61,21 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     /** Runs a query that neither blocks nor reads other objects. */
     <R> R ask(Function<? super T, ? extends R> query) {
         return access.ask(name, type, query);
+    }
+
+    /** Like {@link #ask}, but without a lock if the object is unchanged. It is short, so that the JIT compiler inlines it with the query. */
+    <V, R> R lookUp(Lookup<? super T, V, R> query, Object key) {
+        V snapshot = access instanceof LiveObjects live ? query.snapshotIn(live.published(this)) : null;
+        return snapshot != null ? query.inSnapshot().apply(snapshot, key) : access.lookUp(this, query, key);
+    }
+
+    <R> R lookUp(Lookup<? super T, ?, R> query) {
+        return lookUp(query, Lookup.NO_KEY);
+    }
+
+    /** Runs a query of a document, without a lock if the document is unchanged. */
+    Object readRecord(RecordQuery query, Object mapping) {
+        return access.readRecord(this, query, mapping);
     }
 
     CrdtType<T, D, C> type() {

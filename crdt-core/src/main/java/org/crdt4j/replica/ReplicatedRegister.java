@@ -32,7 +32,7 @@ public final class ReplicatedRegister<V> extends Handle<Optional<V>, RegisterCha
      * @return the current value, empty if there is none
      */
     public Optional<V> value() {
-        return current();
+        return lookUpValue();
     }
 
     /**

@@ -5,12 +5,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.SetChange;
+import org.crdt4j.set.ReadableSet;
 
 /**
  * A handle of a set that supports adding and removing. Of concurrent changes to one element, adding wins with {@link Replica#set}, removing
@@ -24,15 +23,13 @@ public final class ReplicatedSet<E> extends SetHandle<E> {
     private final Consumer<Collection<E>> remove;
     private final Runnable clear;
 
-    <T extends Crdt<D, SetChange<E>>, D extends Delta<D>> ReplicatedSet(
+    <T extends Crdt<D, SetChange<E>> & ReadableSet<E>, D extends Delta<D>> ReplicatedSet(
             ReplicatedObject<T, D, SetChange<E>> object,
-            BiPredicate<? super T, Object> contains,
-            ToIntFunction<? super T> size,
             BiFunction<? super T, E, D> add,
             BiConsumer<? super T, Collection<E>> addAll,
             BiConsumer<? super T, E> remove,
             Consumer<? super T> clear) {
-        super(object, contains, size, add, addAll);
+        super(object, add, addAll);
         this.remove =
                 elements -> object.updateIfSendable(set -> elements.forEach(element -> remove.accept(set, element)));
         this.clear = () -> object.update(clear);

@@ -23,7 +23,7 @@ public final class ReplicatedStageRegister extends Handle<String, ValueChange<St
      * @return its name
      */
     public String stage() {
-        return current();
+        return lookUpValue();
     }
 
     /**

@@ -20,6 +20,7 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.parts.ObjectSource;
 import org.crdt4j.replica.rights.RightsRequests;
+import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Mutator;
@@ -376,6 +377,17 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R ask(
                 String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
             return use(object, replica -> of(replica, type).ask(object, type, query));
+        }
+
+        @Override
+        public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R lookUp(
+                ReplicatedObject<T, D, C> object, Lookup<? super T, ?, R> query, Object key) {
+            return use(object.name(), replica -> of(replica, object.type()).lookUp(object, query, key));
+        }
+
+        @Override
+        public Object readRecord(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
+            return use(object.name(), replica -> replica.objects.readRecord(object, query, mapping));
         }
 
         @Override

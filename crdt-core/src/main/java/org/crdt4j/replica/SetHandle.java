@@ -8,12 +8,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.SetChange;
+import org.crdt4j.set.ReadableSet;
 
 /**
  * Base class of the handles of sets. Thread-safe.
@@ -31,17 +30,15 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
     /* the sets differ in their deltas, so the handle gets their methods as functions */
     private record Methods<T extends Crdt<D, SetChange<E>>, D extends Delta<D>, E>(
             ReplicatedObject<T, D, SetChange<E>> object,
-            BiPredicate<? super T, Object> contains,
-            ToIntFunction<? super T> size,
             BiFunction<? super T, E, D> add,
             BiConsumer<? super T, Collection<E>> addAll) {
 
         boolean has(Object element) {
-            return object.ask(set -> contains.test(set, element));
+            return object.lookUp(Lookups.SET_CONTAINS, element);
         }
 
         int count() {
-            return object.ask(size::applyAsInt);
+            return object.lookUp(Lookups.SET_SIZE);
         }
 
         void add(E element, boolean isShort) {
@@ -53,14 +50,12 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
         }
     }
 
-    <T extends Crdt<D, SetChange<E>>, D extends Delta<D>> SetHandle(
+    <T extends Crdt<D, SetChange<E>> & ReadableSet<E>, D extends Delta<D>> SetHandle(
             ReplicatedObject<T, D, SetChange<E>> object,
-            BiPredicate<? super T, Object> contains,
-            ToIntFunction<? super T> size,
             BiFunction<? super T, E, D> add,
             BiConsumer<? super T, Collection<E>> addAll) {
         super(object);
-        set = new Methods<>(object, contains, size, add, addAll);
+        set = new Methods<>(object, add, addAll);
     }
 
     /**
@@ -152,6 +147,6 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
      * @return an immutable set; for sets without tombstones this takes O(1), and the next change copies the set once
      */
     public final Set<E> snapshot() {
-        return current();
+        return lookUpValue();
     }
 }

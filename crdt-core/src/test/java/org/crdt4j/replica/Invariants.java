@@ -3,9 +3,15 @@ package org.crdt4j.replica;
 
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.counter.CounterMap;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.LastWriterWinsCrdt;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.replica.store.DottedEntry;
+import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.set.ReadableSet;
 
 /** The invariants of a replica's representation that one replica can check. */
 final class Invariants {
@@ -34,6 +40,23 @@ final class Invariants {
                 .orElse(state.received());
     }
 
+    /* Reads an object in half of its states until it publishes its value. A later check finds a change that has not withdrawn that. */
+    private static void checkPublished(ObjectEntry<?, ?, ?> entry, ReplicaState state) {
+        Object published = Lookups.VALUE.snapshotIn(entry.published());
+        if (published != null && !Contents.areSame(published, entry.hold(Crdt::value))) {
+            throw new IllegalStateException(entry.name() + " has published the outdated value " + published);
+        }
+        boolean hasLookups = entry.crdt() instanceof ReadableSet<?>
+                || entry.crdt() instanceof LastWriterWinsCrdt<?, ?, ?>
+                || entry.crdt() instanceof CounterMap<?>;
+        if (published == null && hasLookups && entry.clock().snapshot().size() % 2 == 0) {
+            Lookup<Crdt<?, ?>, Object, Object> nothing = Lookup.inValue((object, key) -> key, (value, key) -> key);
+            for (int read = 0; read < PublishedReadsTest.OFTEN; read++) {
+                entry.lookUp(nothing, Lookup.NO_KEY, state.visibility());
+            }
+        }
+    }
+
     private static void check(ReplicaState state) {
         for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
             entry.hold(crdt -> {
@@ -43,6 +66,7 @@ final class Invariants {
                 }
                 return crdt;
             });
+            checkPublished(entry, state);
             entry.clock().vector().forEach((origin, event) -> {
                 if (state.history().index().at(origin, event) != entry) {
                     throw new IllegalStateException(

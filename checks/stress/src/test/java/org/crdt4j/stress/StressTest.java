@@ -21,17 +21,25 @@ final class StressTest {
 
     @Test
     void nothingHappensThatIsNotAllowed() throws Exception {
-        assertEquals(0, run("^org\\.crdt4j\\.stress\\.[A-Z]", "allowed"), "see target/jcstress/allowed/log.txt");
+        assertEquals(0, run("^org\\.crdt4j\\.stress\\.[A-Z]", "allowed", false), "see target/jcstress/allowed/log.txt");
     }
 
     @Test
     void moveInTwoSteps_isCaught() throws Exception {
-        assertNotEquals(0, run("MoveInTwoSteps", "broken"));
+        assertNotEquals(0, run("MoveInTwoSteps", "broken", false));
         assertTrue(log("broken").contains("it is nowhere"));
     }
 
+    @Test
+    void publishedValueThatIsNotWithdrawn_isCaught() throws Exception {
+        assertNotEquals(0, run("Publish", "published", true));
+        for (String test : List.of("PublishBesideWriter", "PublishBesideReceiver", "PublishedBesideTransaction")) {
+            assertTrue(log("published").contains("[FAILED] org.crdt4j.stress." + test), test);
+        }
+    }
+
     /* returns the exit code */
-    private static int run(String tests, String name) throws IOException, InterruptedException {
+    private static int run(String tests, String name, boolean keepsPublished) throws IOException, InterruptedException {
         Path place = Files.createDirectories(place(name));
         Process jcstress = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -55,7 +63,7 @@ final class StressTest {
                         "-strideCount",
                         "10",
                         "-jvmArgs",
-                        "-Xmx512m",
+                        "-Xmx512m -D" + Replicas.KEEPS_PUBLISHED + "=" + keepsPublished,
                         "-r",
                         "report"))
                 .directory(place.toFile())

@@ -48,6 +48,7 @@ public final class Housekeeping {
             state.objects().all().forEach(entry -> {
                 if (entry.crdt() instanceof NestingMap<?, ?, ?, ?, ?> map) {
                     map.dropKeptReads();
+                    entry.unpublish();
                 }
             });
             return true;

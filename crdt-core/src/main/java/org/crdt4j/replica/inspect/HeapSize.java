@@ -24,6 +24,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.map.KeptReads;
 import org.crdt4j.platform.PerClass;
 import org.crdt4j.platform.Reflection;
+import org.crdt4j.replica.store.Published;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.jspecify.annotations.Nullable;
@@ -172,7 +173,14 @@ public final class HeapSize {
     }
 
     private static Shape shapeOf(Class<?> type) {
-        if (isAnyOf(type, Enum.class, Codec.class, CrdtType.class, ReplicaSettings.class, KeptReads.Reader.class)
+        if (isAnyOf(
+                        type,
+                        Enum.class,
+                        Codec.class,
+                        CrdtType.class,
+                        ReplicaSettings.class,
+                        KeptReads.Reader.class,
+                        Published.class)
                 || Reflection.isGenerated(type)) {
             return new Shape(Kind.SHARED, 0, List.of());
         } else if (type.isArray()) {

@@ -25,6 +25,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Article;
+import org.crdt4j.internal.Thresholds;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
@@ -37,9 +38,12 @@ import org.jspecify.annotations.Nullable;
  * One named object of a replica: its type, its live state, and its clock, which holds the events that are reflected on it. A causal type
  * uses this clock as its causal context.
  *
- * <p>Except in {@link #ask}, a thread that uses the live object must hold the replica's lock and have closed this entry.
+ * <p>Except in {@link #ask} and {@link #lookUp}, a thread that uses the live object must hold the replica's lock and have closed this entry.
  */
 public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> extends ObjectLock {
+
+    /* A snapshot makes the next changes of a large object slower, so an object that is changed often publishes none. */
+    private static final int READS_BEFORE_PUBLISHING = Thresholds.of(255);
 
     private final String name;
     private final CrdtType<T, D, C> type;
@@ -64,6 +68,10 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
 
     /* whether the name is reserved for the library; saves reading the name for each change */
     final boolean isInternal;
+
+    /* Both are written under the lock of this object. Nothing is published while the object is changed, or is not indexed. */
+    private volatile @Nullable Published published;
+    private byte readsSinceChange;
 
     public ObjectEntry(String name, CrdtType<T, D, C> type, T crdt, ReplicaContext context) {
         this.name = name;
@@ -115,18 +123,48 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
 
     /** Runs a query without the replica's lock. It only waits, briefly, for other users of this object. */
     public final <R> R ask(Function<? super T, ? extends R> query, Visibility visibility) {
+        ObjectEntry<T, D, C> entered = enterThisOrCopy(visibility);
+        try {
+            return query.apply(entered.crdt);
+        } finally {
+            entered.leave();
+        }
+    }
+
+    /** Like {@link #ask}, but it takes no lock once the object has been read often enough without a change. */
+    public final <V, R> R lookUp(Lookup<? super T, V, R> lookup, Object key, Visibility visibility) {
+        V snapshot = lookup.snapshotIn(published);
+        if (snapshot != null) {
+            return lookup.inSnapshot().apply(snapshot, key);
+        }
+        ObjectEntry<T, D, C> entered = enterThisOrCopy(visibility);
+        try {
+            R answer = lookup.inObject().apply(entered.crdt, key);
+            entered.countRead(lookup);
+            return answer;
+        } finally {
+            entered.leave();
+        }
+    }
+
+    private void countRead(Lookup<? super T, ?, ?> lookup) {
+        if (Byte.toUnsignedInt(readsSinceChange) < READS_BEFORE_PUBLISHING) {
+            readsSinceChange++;
+        } else if (isIndexed && published == null) {
+            published = lookup.snapshotOf(crdt);
+        }
+    }
+
+    /* Acquires the lock for a reader, or during a long change that of the copy. Returns the entry that is locked. */
+    private ObjectEntry<T, D, C> enterThisOrCopy(Visibility visibility) {
         while (!enter()) {
             ObjectEntry<T, D, C> before = visibility.before(this);
             if (before != null) {
-                return before.ask(query, visibility);
+                return before.enterThisOrCopy(visibility);
             }
             awaitLeave();
         }
-        try {
-            return query.apply(crdt);
-        } finally {
-            leave();
-        }
+        return this;
     }
 
     /** Runs a function on the object, closed or not. The caller must hold the replica's lock. */
@@ -141,8 +179,40 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
         }
     }
 
+    /** Returns what readers may use without a lock, null if there is nothing. */
+    public final @Nullable Published published() {
+        return published;
+    }
+
+    /** Publishes what was read from the present state. The caller must hold the replica's lock, and have held it since that read. */
+    public final void publish(Published read) {
+        if (close()) {
+            published = isIndexed ? read : null;
+            leave();
+        }
+    }
+
+    /** Makes readers take the lock again. The caller must hold the replica's lock. */
+    public final void unpublish() {
+        boolean entered = !isClosed() && close();
+        readsSinceChange = 0;
+        if (published != null) {
+            published = null;
+        }
+        if (entered) {
+            leave();
+        }
+    }
+
+    /** Must be called before the name stops leading to this entry, because handles remember it. */
+    final void leaveIndex() {
+        isIndexed = false;
+        unpublish();
+    }
+
     void compact(Stability stability) {
         hold(live -> {
+            unpublish(); // a snapshot would keep what is dropped
             live.compact(stability);
             return live;
         });

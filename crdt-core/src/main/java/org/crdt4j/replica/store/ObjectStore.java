@@ -415,7 +415,7 @@ public final class ObjectStore {
         }
         int size = byName.size() + rivals + (isAdded ? 1 : 0);
         if (next != null && next.hasType(typeName)) {
-            next.isIndexed = false;
+            next.leaveIndex();
             next = next.rival;
             size--;
         }

@@ -57,6 +57,11 @@ public class SyncRules {
         return true;
     }
 
+    /** Whether an object withdraws what it has {@linkplain Published published} before it is changed. */
+    public boolean unpublishesBeforeChange() {
+        return true;
+    }
+
     /** Whether an answer is complete, so that its header may become part of the version. */
     public boolean isComplete(int received, int total) {
         return received == total;

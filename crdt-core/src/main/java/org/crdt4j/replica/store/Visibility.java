@@ -20,7 +20,7 @@ public final class Visibility {
 
     /* Objects are closed to readers when they are changed, and opened when all are done. So a reader that has seen the new state of one
      * cannot see the old state of another. During a long change, readers get a copy; for the same reason, all copies are removed before
-     * the first object is opened. */
+     * the first object is opened. Closing also withdraws what an object has published, so its readers meet the lock. */
 
     private final SyncRules rules;
     private final List<ObjectEntry<?, ?, ?>> closed = new ArrayList<>(0);
@@ -50,6 +50,9 @@ public final class Visibility {
         }
         if (rules.waitForTheWhole() && entry.close()) {
             closed.add(entry);
+            if (rules.unpublishesBeforeChange()) {
+                entry.unpublish();
+            }
         }
     }
 

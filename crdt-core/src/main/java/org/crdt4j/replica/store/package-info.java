@@ -15,6 +15,7 @@
  *   <li>{@code LocalIdentity} numbers the events of this replica.
  *   <li>{@code EventHistory} has the {@code ChangeIndex}, and the pushes that are kept in memory.
  *   <li>{@code Visibility} closes objects to readers while they change.
+ *   <li>A {@code Lookup} reads what an unchanged object has {@code Published}, without a lock.
  *   <li>{@code ReplicaSettings} and {@code ReplicaCounters} have the codec, clock and limits, and the statistics.
  * </ul>
  *

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kotlin
 
-import java.util.Optional
 import kotlin.reflect.KClass
 import org.crdt4j.document.Document
 import org.crdt4j.replica.ReplicatedDocument
@@ -13,7 +12,7 @@ import org.crdt4j.replica.ReplicatedDocument
  * @throws IllegalStateException if a field is absent whose parameter is not nullable and has no default, or if the constructor refuses the
  *   values
  */
-public fun <T : Any> ReplicatedDocument.read(type: KClass<T>): T = read<T> { document: Document -> document.read(type) }
+public fun <T : Any> ReplicatedDocument.read(type: KClass<T>): T = readAny(type.java)
 
 /** Returns the document as a [T]; see the function that takes a class. */
 public inline fun <reified T : Any> ReplicatedDocument.read(): T = read(T::class)
@@ -22,8 +21,7 @@ public inline fun <reified T : Any> ReplicatedDocument.read(): T = read(T::class
  * Like [read], but returns null if the document does not [exist][ReplicatedDocument.exists]. It also returns null if a property of a data
  * class needs a value and has no field, as after one replica has deleted the document while another changed it.
  */
-public fun <T : Any> ReplicatedDocument.find(type: KClass<T>): T? =
-    read<Optional<T>> { document: Document -> document.findAny(type.java) }.orElse(null)
+public fun <T : Any> ReplicatedDocument.find(type: KClass<T>): T? = findAny(type.java).orElse(null)
 
 /** Returns the document as a [T], or null if it does not [exist][ReplicatedDocument.exists]. */
 public inline fun <reified T : Any> ReplicatedDocument.find(): T? = find(T::class)

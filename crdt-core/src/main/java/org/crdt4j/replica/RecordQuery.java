@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import org.crdt4j.document.Document;
+import org.crdt4j.document.Policy;
+
+/** The queries of a document whose results are {@linkplain PublishedRecords published}. A mapping is a class or a {@link Policy}. */
+enum RecordQuery {
+    READ,
+    FIND,
+    EXISTS;
+
+    /** Runs the query. It may call constructors of the application, which may read other objects. */
+    Object apply(Document document, Object mapping) {
+        return switch (this) {
+            case READ ->
+                mapping instanceof Policy<?> policy
+                        ? (Object) document.read(policy)
+                        : document.readAny((Class<?>) mapping);
+            case FIND -> document.findAny((Class<?>) mapping);
+            case EXISTS -> !document.isVacant();
+        };
+    }
+
+    /** Returns whether all readers may get the result that {@link #apply} has just returned. */
+    boolean isShareable(Document document, Object mapping) {
+        return this == EXISTS
+                || !document.hasReadMutable(
+                        mapping instanceof Policy<?> policy ? policy : Policy.ofAny((Class<?>) mapping));
+    }
+}
