@@ -476,7 +476,8 @@ public abstract sealed class DotMap<K, S extends DotStore<S>>
      * @param size the number of keys that have a value
      */
     public final <V> Map<K, V> asMap(BiFunction<? super K, ? super S, ? extends @Nullable V> value, IntSupplier size) {
-        return Collections.unmodifiableMap(new VisibleEntries<K, S, V>(this, value, size));
+        return Collections.unmodifiableMap(
+                new VisibleEntries<K, S, V>(this, row -> value.apply(key(row), store(row)), size));
     }
 
     /** Joins this map into a table. The table is partial only if this map is. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import java.util.Collections;
 import java.util.ConcurrentModificationException;
 import java.util.Iterator;
 import java.util.Map;
@@ -82,6 +83,12 @@ public final class TimedWrites {
     public static <K, V> @Nullable V value(DotMap<K, DotFun<Stamped<V>>> map, @Nullable Object key) {
         int row = key == null ? -1 : map.find(key);
         return row < 0 ? null : value(map, row);
+    }
+
+    /** Returns the values of a snapshot as an immutable map, in O(1). Unlike {@link DotMap#asMap}, it creates no store for a lookup. */
+    public static <K, V> Map<K, V> asMap(DotMap<K, DotFun<Stamped<V>>> snapshot) {
+        return Collections.unmodifiableMap(new VisibleEntries<K, DotFun<Stamped<V>>, V>(
+                snapshot, row -> value(snapshot, row), () -> present(snapshot)));
     }
 
     private static <K, V> @Nullable V value(DotMap<K, DotFun<Stamped<V>>> map, int row) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -24,18 +25,17 @@ final class VisibleEntries<K, S extends DotStore<S>, V> extends AbstractMap<K, V
     private static final long serialVersionUID = 1L;
 
     private final transient DotMap<K, S> snapshot;
-    private final transient BiFunction<? super K, ? super S, ? extends @Nullable V> value;
+    private final transient IntFunction<? extends @Nullable V> value;
     private final transient IntSupplier size;
 
-    VisibleEntries(
-            DotMap<K, S> snapshot, BiFunction<? super K, ? super S, ? extends @Nullable V> value, IntSupplier size) {
+    VisibleEntries(DotMap<K, S> snapshot, IntFunction<? extends @Nullable V> value, IntSupplier size) {
         this.snapshot = snapshot;
         this.value = value;
         this.size = size;
     }
 
     private @Nullable V valueOf(int row) {
-        return value.apply(snapshot.key(row), snapshot.store(row));
+        return value.apply(row);
     }
 
     @Override

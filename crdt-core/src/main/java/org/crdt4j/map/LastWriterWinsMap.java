@@ -141,8 +141,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
     /** Returns the current entries, in O(1). */
     @Override
     public Map<K, V> value() {
-        DotMap<K, DotFun<Stamped<V>>> snapshot = frozenStore();
-        return snapshot.asMap((key, writes) -> TimedWrites.value(writes), () -> TimedWrites.present(snapshot));
+        return TimedWrites.asMap(frozenStore());
     }
 
     /** Puts a value with the present time. */

@@ -140,9 +140,7 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
     /** Returns the current elements, in O(1). */
     @Override
     public Set<E> value() {
-        DotMap<E, DotFun<Stamped<Boolean>>> snapshot = frozenStore();
-        return snapshot.asMap((element, writes) -> TimedWrites.value(writes), () -> TimedWrites.present(snapshot))
-                .keySet();
+        return TimedWrites.asMap(frozenStore()).keySet();
     }
 
     /** Adds an element with the present time. */

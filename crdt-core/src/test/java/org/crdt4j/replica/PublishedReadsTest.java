@@ -43,10 +43,10 @@ class PublishedReadsTest {
     record Settings(String theme, int limit) {}
 
     record Basket(List<String> items) {
-Basket {
-items = new ArrayList<>(items);
-}
-}
+        Basket {
+            items = new ArrayList<>(items);
+        }
+    }
 
     /** A type with a change for each number, and all its queries through one handle. */
     private record Kind<H extends Handle<?, ?>>(
