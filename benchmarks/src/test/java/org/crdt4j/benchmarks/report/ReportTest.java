@@ -134,8 +134,8 @@ class ReportTest {
     }
 
     @Test
-    void results_refuseAThroughput() {
-        JsonArray throughput = array(RAW.replace("us/op", "ops/s"));
+    void results_refuseAnUnknownUnit() {
+        JsonArray throughput = array(RAW.replace("us/op", "ops/min"));
         assertThrows(IllegalArgumentException.class, () -> new Results(throughput));
     }
 
