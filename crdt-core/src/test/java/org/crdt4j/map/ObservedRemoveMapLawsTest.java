@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotSet;
+import org.crdt4j.counter.CountStore;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.counter.ResettableCounterLawsTest;
+import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.DisableWinsFlagLawsTest;
@@ -34,7 +39,9 @@ import org.crdt4j.testkit.SmallScope;
  */
 public final class ObservedRemoveMapLawsTest {
 
-    private static ObservedRemoveMapSubject<AddWinsSet<String>, ?, ?, ?> sets() {
+    public static ObservedRemoveMapSubject<
+                    AddWinsSet<String>, DotMap<String, DotSet>, SetChange<String>, AddWinsSetLawsTest.Op>
+            sets() {
         return new ObservedRemoveMapSubject<>(
                 AddWinsSet.<String>type(),
                 AddWinsSetLawsTest::draw,
@@ -47,7 +54,9 @@ public final class ObservedRemoveMapLawsTest {
                 AddWinsSetLawsTest::reported);
     }
 
-    private static ObservedRemoveMapSubject<ResettableCounter, ?, ?, ?> counters() {
+    public static ObservedRemoveMapSubject<
+                    ResettableCounter, CountStore, ValueChange<BigInteger>, ResettableCounterLawsTest.Op>
+            counters() {
         return new ObservedRemoveMapSubject<>(
                 ResettableCounter.type(),
                 ResettableCounterLawsTest::draw,

@@ -46,7 +46,7 @@ import org.crdt4j.testkit.Subject;
  * @param carried whether the delta of an operation brings an earlier one of the same replica
  * @param reported converts the child's change reports
  */
-record ObservedRemoveMapSubject<T extends CausalCrdt<S, C>, S extends DotStore<S>, C, P>(
+public record ObservedRemoveMapSubject<T extends CausalCrdt<S, C>, S extends DotStore<S>, C, P>(
         CausalType<T, S, C> type,
         Function<RandomGenerator, P> draw,
         BiConsumer<T, P> apply,
@@ -60,14 +60,14 @@ record ObservedRemoveMapSubject<T extends CausalCrdt<S, C>, S extends DotStore<S
     private static final List<String> KEYS = List.of("k", "l");
 
     /** The kind of an operation. */
-    enum Kind {
+    public enum Kind {
         UPDATE,
         REMOVE,
         CLEAR
     }
 
     /** An operation on a key; for an update, the operations on the child. */
-    record Op<P>(Kind kind, String key, List<P> inside) {
+    public record Op<P>(Kind kind, String key, List<P> inside) {
 
         boolean concerns(String asked) {
             return kind == Kind.CLEAR || key.equals(asked);
@@ -92,7 +92,7 @@ record ObservedRemoveMapSubject<T extends CausalCrdt<S, C>, S extends DotStore<S
                 this::reportedOfMap);
     }
 
-    Subject<
+    public Subject<
                     ObservedRemoveMap<String, T, S, C>,
                     Causal<DotMap<String, KeyStore<S>>>,
                     MapChange<String, Optional<C>>,

@@ -35,7 +35,7 @@ public final class OpAddWinsSetLawsTest {
                 : new Op(op.kind(), List.of(op.elements().get(0)));
     }
 
-    static Operation<String> prepare(OpAddWinsSet<String> set, Op op) {
+    public static Operation<String> prepare(OpAddWinsSet<String> set, Op op) {
         String element = op.elements().get(0);
         return switch (op.kind()) {
             case ADD -> set.add(element);

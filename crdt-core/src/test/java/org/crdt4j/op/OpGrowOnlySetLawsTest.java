@@ -10,7 +10,7 @@ import org.crdt4j.testkit.OperationLaws;
 /** A set that only grows has the same elements with operations, deltas and whole states. */
 public final class OpGrowOnlySetLawsTest {
 
-    static OpGrowOnlySet.Add<String> prepare(OpGrowOnlySet<String> set, Op op) {
+    public static OpGrowOnlySet.Add<String> prepare(OpGrowOnlySet<String> set, Op op) {
         return op.added().size() == 1 ? set.add(op.added().get(0)) : set.addAll(op.added());
     }
 

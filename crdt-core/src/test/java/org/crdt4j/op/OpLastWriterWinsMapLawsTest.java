@@ -46,7 +46,7 @@ public final class OpLastWriterWinsMapLawsTest {
         return new Op(op.kind(), op.key(), op.value(), given);
     }
 
-    static Operation<String, String> prepare(OpLastWriterWinsMap<String, String> map, Op op) {
+    public static Operation<String, String> prepare(OpLastWriterWinsMap<String, String> map, Op op) {
         if (op.kind() == Kind.PUT) {
             return op.given()
                     .map(time -> map.put(op.key(), op.value(), time))

@@ -40,7 +40,7 @@ public final class OpLastWriterWinsRegisterLawsTest {
                         : Optional.of(HybridTimestamp.of(BEFORE_NOON + random.nextInt(9), 0)));
     }
 
-    static Operation<String> prepare(OpLastWriterWinsRegister<String> register, Op op) {
+    public static Operation<String> prepare(OpLastWriterWinsRegister<String> register, Op op) {
         if (op.value().isEmpty()) {
             return register.clear();
         }

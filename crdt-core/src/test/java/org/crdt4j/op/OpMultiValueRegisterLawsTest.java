@@ -11,7 +11,7 @@ import org.crdt4j.testkit.OperationLaws;
 /** A register keeps the same concurrent values with operations, deltas and whole states. */
 public final class OpMultiValueRegisterLawsTest {
 
-    static Operation<String> prepare(OpMultiValueRegister<String> register, Op op) {
+    public static Operation<String> prepare(OpMultiValueRegister<String> register, Op op) {
         return op.value().map(register::assign).orElseGet(register::clear);
     }
 

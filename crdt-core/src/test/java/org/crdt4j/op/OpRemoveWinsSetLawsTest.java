@@ -33,7 +33,7 @@ public final class OpRemoveWinsSetLawsTest {
         return op.elements().size() == 2 ? new Op(op.kind(), op.elements().subList(0, 1)) : op;
     }
 
-    static Operation<String> prepare(OpRemoveWinsSet<String> set, Op op) {
+    public static Operation<String> prepare(OpRemoveWinsSet<String> set, Op op) {
         String element = op.elements().get(0);
         return switch (op.kind()) {
             case ADD -> set.add(element);

@@ -32,7 +32,7 @@ public final class OpTwoPhaseSetLawsTest {
         return op.kind() == Kind.REPLACE ? new Op(Kind.REMOVE, op.first(), op.second()) : op;
     }
 
-    static Operation<String> prepare(OpTwoPhaseSet<String> set, Op op) {
+    public static Operation<String> prepare(OpTwoPhaseSet<String> set, Op op) {
         return switch (op.kind()) {
             case ADD -> set.add(op.first());
             case ADD_ALL -> set.addAll(List.of(op.first(), op.second()));
