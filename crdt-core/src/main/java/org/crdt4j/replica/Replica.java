@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -70,6 +69,7 @@ import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Token;
+import org.crdt4j.replica.sync.Export;
 import org.crdt4j.replica.sync.Introductions;
 import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.sync.Synchronizer;
@@ -551,8 +551,15 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /* the state, since single changes do not show the importer the order of a text */
     private void exportTo(Path file, ClassLayouts classes) {
-        ExchangeFile.write(
-                file, classes, replicaLock.changing(() -> messagesUnderLock(VersionVector.empty(), Replies::whole)));
+        List<byte[]> notices = new ArrayList<>();
+        Replies replies = replicaLock.changing(() -> {
+            notices.addAll(protocol().refusedHere.noticesFor(prepare(VersionVector.empty())));
+            return protocol().replies;
+        });
+        ExchangeFile.write(file, classes, out -> {
+            Export.write(replies, out);
+            notices.forEach(out);
+        });
     }
 
     @Override
@@ -609,7 +616,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         if (automation.ridesOnDeltas()) {
             compaction().advance();
         }
-        return replicaLock.changing(() -> messagesUnderLock(seen, Replies::deltas));
+        return replicaLock.changing(() -> deltasUnderLock(seen, bytes -> true).orElseThrow());
     }
 
     @Override
@@ -622,16 +629,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return enclosed;
     }
 
-    private List<byte[]> messagesUnderLock(
-            VersionVector seen, BiFunction<Replies, VersionVector, Iterator<byte[]>> form) {
-        return messagesUnderLock(seen, form, bytes -> true).orElseThrow();
-    }
-
-    private Optional<List<byte[]>> messagesUnderLock(
-            VersionVector seen, BiFunction<Replies, VersionVector, Iterator<byte[]>> form, LongPredicate fits) {
+    private Optional<List<byte[]>> deltasUnderLock(VersionVector seen, LongPredicate fits) {
         List<byte[]> messages = new ArrayList<>();
         long bytes = 0;
-        for (Iterator<byte[]> answer = form.apply(protocol().replies, prepare(seen)); answer.hasNext(); ) {
+        for (Iterator<byte[]> answer = protocol().replies.deltas(prepare(seen)); answer.hasNext(); ) {
             byte[] message = answer.next();
             messages.add(message);
             bytes += message.length;
@@ -1078,7 +1079,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
         @Override
         public Optional<List<byte[]>> deltasSince(VersionVector seen, LongPredicate fits) {
-            return messagesUnderLock(seen, Replies::deltas, fits);
+            return deltasUnderLock(seen, fits);
         }
 
         @Override

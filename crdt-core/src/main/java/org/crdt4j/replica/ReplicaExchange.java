@@ -146,7 +146,10 @@ public sealed interface ReplicaExchange permits Replica {
 
     /**
      * Writes the whole state of this replica to a file, for {@link #importFrom} of another replica. The two need no connection. The file is
-     * not encrypted, and all its content is in memory while it is written.
+     * not encrypted.
+     *
+     * <p>The file has the state at the start of the call, so it has each transaction completely or not at all. Other threads can change a
+     * {@link Replica} meanwhile. The earlier content of an object that they change stays in memory until it is written.
      *
      * <pre>{@code
      * eu.exportTo(Path.of("eu.crdt"));
@@ -157,7 +160,7 @@ public sealed interface ReplicaExchange permits Replica {
      * @throws UncheckedIOException if it cannot be written; an existing file is unchanged
      */
     default void exportTo(Path file) {
-        ExchangeFile.write(file, ClassLayouts.NONE, deltasSince(VersionVector.empty()));
+        ExchangeFile.write(file, ClassLayouts.NONE, deltasSince(VersionVector.empty())::forEach);
     }
 
     /**

@@ -16,13 +16,16 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import org.crdt4j.codec.ClassLayouts;
@@ -30,6 +33,8 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.platform.ArrayComparison;
 import org.crdt4j.platform.Crc32c;
 import org.crdt4j.platform.InputStreams;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.message.ClassesRow;
@@ -46,6 +51,11 @@ public final class ExchangeFile {
     /** Messages are received in batches of about this size, so that one disk write covers many. */
     private static final int BATCH_BYTES = 1 << 20;
 
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
+
+    /** The temporary files that this process is writing. */
+    private static final Set<Path> UNFINISHED = Collections.synchronizedSet(new HashSet<>());
+
     private final Path file;
     private ClassLayouts classes = ClassLayouts.NONE;
     private int descriptions;
@@ -54,43 +64,77 @@ public final class ExchangeFile {
         this.file = file;
     }
 
-    public static void write(Path file, ClassLayouts classes, List<byte[]> data) {
-        List<byte[]> messages = Stream.concat(classes.all().stream().map(ClassesRow::messageOf), data.stream())
-                .toList();
-        Path part = file.resolveSibling(file.getFileName() + ".part");
+    /** Writes the messages that a source passes on, and replaces the file when all of them are on the disk. */
+    public static void write(Path file, ClassLayouts classes, Consumer<Consumer<byte[]>> messages) {
+        Path part = claimPartOf(file.toAbsolutePath());
         try {
-            try (FileChannel channel = FileChannel.open(
-                            part,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.TRUNCATE_EXISTING,
-                            StandardOpenOption.WRITE);
-                    var checked = new CheckedOutputStream(
-                            new BufferedOutputStream(ShortTransfers.to(Channels.newOutputStream(channel))),
-                            Crc32c.create());
-                    var out = new DataOutputStream(checked)) {
-                out.write(HEADER);
-                for (byte[] message : messages) {
-                    out.writeInt(message.length);
-                    out.write(message);
-                }
-                out.writeInt(END);
-                out.writeInt((int) checked.getChecksum().getValue());
-                out.flush();
-                channel.force(true);
-            }
+            writeAll(part, classes, messages);
             Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            forceDirectoryOf(part);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + e, deletedAfter(e, part));
+            deleteAfter(e, part);
+            throw new UncheckedIOException("cannot write " + file + ": " + e, e);
+        } catch (Throwable e) {
+            deleteAfter(e, part);
+            throw e;
+        } finally {
+            UNFINISHED.remove(part);
         }
     }
 
-    private static IOException deletedAfter(IOException failure, Path part) {
+    /* The name is the same each time, so an export replaces what a killed process has left. Exports that overlap must not share it. */
+    private static Path claimPartOf(Path file) {
+        Path part = file.resolveSibling(file.getFileName() + ".part");
+        return UNFINISHED.add(part) ? part : claimPartOf(part);
+    }
+
+    private static void writeAll(Path part, ClassLayouts classes, Consumer<Consumer<byte[]>> messages)
+            throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                        part,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        StandardOpenOption.WRITE);
+                var checked = new CheckedOutputStream(
+                        new BufferedOutputStream(ShortTransfers.to(Channels.newOutputStream(channel))),
+                        Crc32c.create());
+                var out = new DataOutputStream(checked)) {
+            out.write(HEADER);
+            classes.all().forEach(layout -> writeMessage(ClassesRow.messageOf(layout), out));
+            messages.accept(message -> writeMessage(message, out));
+            out.writeInt(END);
+            out.writeInt((int) checked.getChecksum().getValue());
+            out.flush();
+            channel.force(true);
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    private static void writeMessage(byte[] message, DataOutputStream out) {
+        try {
+            out.writeInt(message.length);
+            out.write(message);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /* Lets the new name survive a power loss. Windows and some network mounts cannot do that, which must not prevent a backup. */
+    private static void forceDirectoryOf(Path file) {
+        try (FileChannel directory = FileChannel.open(file.resolveSibling("."), StandardOpenOption.READ)) {
+            directory.force(true);
+        } catch (IOException | UnsupportedOperationException e) {
+            LOGGER.log(Level.DEBUG, "the directory of an export cannot be synced to its disk", e);
+        }
+    }
+
+    private static void deleteAfter(Throwable failure, Path part) {
         try {
             Files.deleteIfExists(part);
         } catch (IOException e) {
             failure.addSuppressed(e);
         }
-        return failure;
     }
 
     /** Verifies the whole file, and reads the description of its classes. */

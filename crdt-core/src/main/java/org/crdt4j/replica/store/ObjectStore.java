@@ -69,6 +69,7 @@ public final class ObjectStore {
     private Consumer<ObjectEntry<?, ?, ?>> observing = entry -> {};
     private Consumer<ObjectEntry<?, ?, ?>> followers = entry -> {};
     private Consumer<ObjectEntry<?, ?, ?>> beforeJoin = entry -> {};
+    private List<Consumer<String>> watchers = List.of();
 
     ObjectStore(ReplicaSettings settings, Supplier<ReplicaContext> contexts, ChangeIndex index) {
         this.contexts = contexts;
@@ -94,6 +95,22 @@ public final class ObjectStore {
     /** Must be called before the content of a peer, or its absence, is joined into an object. */
     public void beforeJoin(ObjectEntry<?, ?, ?> entry) {
         beforeJoin.accept(entry);
+    }
+
+    /** Adds an action that receives a name before an object with it is added, changed, compacted, replaced or removed. */
+    public void watch(Consumer<String> watcher) {
+        watchers = Stream.concat(watchers.stream(), Stream.of(watcher)).toList();
+    }
+
+    public void unwatch(Consumer<String> watcher) {
+        watchers = watchers.stream().filter(each -> !each.equals(watcher)).toList();
+    }
+
+    /** Must be called before the content or the clock of an object changes. Closing the object to readers calls it. */
+    public void beforeChange(ObjectEntry<?, ?, ?> entry) {
+        for (int at = 0; at < watchers.size(); at++) {
+            watchers.get(at).accept(entry.name());
+        }
     }
 
     /** Observes the changes of an object, if there is a listener for its name. */
@@ -174,8 +191,17 @@ public final class ObjectStore {
 
     /** Returns all objects with a name, in the order of their types' names. Nearly always there is at most one. */
     public List<ObjectEntry<?, ?, ?>> named(String name) {
+        return withRivals(get(name));
+    }
+
+    /** Like {@link #named}, but only for reading. */
+    public List<ObjectEntry<?, ?, ?>> peekAll(String name) {
+        return withRivals(peek(name));
+    }
+
+    private static List<ObjectEntry<?, ?, ?>> withRivals(@Nullable ObjectEntry<?, ?, ?> first) {
         List<ObjectEntry<?, ?, ?>> all = new ArrayList<>(1);
-        for (ObjectEntry<?, ?, ?> entry = get(name); entry != null; entry = entry.rival) {
+        for (ObjectEntry<?, ?, ?> entry = first; entry != null; entry = entry.rival) {
             all.add(entry);
         }
         return all;
@@ -406,6 +432,7 @@ public final class ObjectStore {
 
     /* Removes the object with the name and type of an entry, and may put the entry in its place. Readers of other objects go on finding them. */
     private void relink(ObjectEntry<?, ?, ?> entry, boolean isAdded) {
+        beforeChange(entry);
         String typeName = entry.type().name();
         ObjectEntry<?, ?, ?> before = null;
         ObjectEntry<?, ?, ?> next = byName.get(entry.name());
@@ -457,6 +484,7 @@ public final class ObjectStore {
 
     /** Compacts an object, possibly to nothing, see {@link Crdt#compact}. */
     public void compact(ObjectEntry<?, ?, ?> entry, Stability stability) {
+        beforeChange(entry);
         entry.compact(stability);
         empty.compacted(entry);
         noteMendingRequest(entry);

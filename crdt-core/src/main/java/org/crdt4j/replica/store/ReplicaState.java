@@ -51,7 +51,7 @@ public final class ReplicaState {
         openings = new Openings(identity, received);
         history = new EventHistory(settings.batchLimits());
         objects = new ObjectStore(settings, () -> new ObjectContext(this, new MutableCausalContext()), history.index());
-        visibility = new Visibility(settings.rules());
+        visibility = new Visibility(settings.rules(), objects);
         beyond = new EventsBeyond(received, history.index(), identity);
     }
 

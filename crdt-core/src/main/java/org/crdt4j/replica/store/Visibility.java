@@ -23,12 +23,14 @@ public final class Visibility {
      * the first object is opened. Closing also withdraws what an object has published, so its readers meet the lock. */
 
     private final SyncRules rules;
+    private final ObjectStore objects;
     private final List<ObjectEntry<?, ?, ?>> closed = new ArrayList<>(0);
     private volatile Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> copies = Collections.emptyMap();
     private Consumer<ObjectEntry<?, ?, ?>> beforeChange = entry -> {};
     private @Nullable Consumer<ObjectEntry<?, ?, ?>> watcher;
 
-    Visibility(SyncRules rules) {
+    Visibility(SyncRules rules, ObjectStore objects) {
+        this.objects = objects;
         this.rules = rules;
     }
 
@@ -44,6 +46,7 @@ public final class Visibility {
 
     /** Closes an object to readers until {@link #publish}, so that it can be changed. */
     public void close(ObjectEntry<?, ?, ?> entry) {
+        objects.beforeChange(entry);
         beforeChange.accept(entry);
         if (watcher != null) {
             watcher.accept(entry);

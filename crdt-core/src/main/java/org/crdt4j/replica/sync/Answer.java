@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.large.PieceStream;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.Opening;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 abstract class Answer implements Iterator<byte[]> {
 
     /* An answer with this many objects starts with an outline. */
-    private static final int MANY_OBJECTS = 1_000;
+    static final int MANY_OBJECTS = 1_000;
 
     final Replies replies;
     final ReplicaState state;
@@ -55,6 +54,12 @@ abstract class Answer implements Iterator<byte[]> {
     /* queues messages that the peer needs before the current one; they belong to an answer that never completes */
     final void sendBefore(KeptMessages messages, VersionVector peerSaw) {
         unfinished = unfinished == null ? state.identity().nextAnswer() : unfinished;
+        ready.addAll(missingAt(state, messages, peerSaw, unfinished));
+    }
+
+    /** Returns the kept messages of an unreadable object that a peer lacks. */
+    static List<Message> missingAt(
+            ReplicaState state, KeptMessages messages, VersionVector peerSaw, Message.AnswerId unfinished) {
         List<Message> missing = messages.missingAt(
                 peerSaw,
                 unfinished,
@@ -62,9 +67,9 @@ abstract class Answer implements Iterator<byte[]> {
                 event -> UnreadableObjects.alone(event, state.objects()));
         /* an empty range would say the same of the other types under the name */
         boolean hasRivals = state.objects().hasRivals(messages.name());
-        missing.stream()
+        return missing.stream()
                 .filter(message -> !(hasRivals && message instanceof Message.RangeRows))
-                .forEach(ready::add);
+                .toList();
     }
 
     final void announce(Message.AnswerId answer, VersionVector header, int objects) {
@@ -112,12 +117,7 @@ abstract class Answer implements Iterator<byte[]> {
     private byte[] encodeStamped(Message message) {
         List<Opening> openings = Stamps.hasRoom(message) ? state.openings().since(since(), !hasSentRows) : List.of();
         hasSentRows |= Stamps.hasRoom(message);
-        try {
-            return replies.encode(
-                    openings.isEmpty() ? message : Stamps.with(message, Stamps.row(openings, state.codec())));
-        } catch (LimitExceededException noRoom) { // the rows matter more
-            return replies.encode(message);
-        }
+        return replies.encode(message, openings);
     }
 
     /** Whether a stamp is still to be sent. It must precede pieces and comparisons, which have no room for one. */

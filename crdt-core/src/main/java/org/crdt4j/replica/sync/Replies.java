@@ -21,7 +21,9 @@ import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.message.Opening;
 import org.crdt4j.replica.message.Profile;
+import org.crdt4j.replica.message.Stamps;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaState;
@@ -52,9 +54,9 @@ public final class Replies {
     final Runnable force;
 
     /* called before events of this replica may be sent in an answer */
-    private final Runnable onAnswer;
+    final Runnable onAnswer;
 
-    private final RowBatch.Codecs rowCodecs;
+    final RowBatch.Codecs rowCodecs;
     private final RowBatch.Codecs wholeRows;
     final SentAnswers sentAnswers = new SentAnswers();
     private final Map<Message.AnswerId, SentGroups> scans = new BoundedMap<>(MAX_SCANS);
@@ -79,6 +81,15 @@ public final class Replies {
 
     public byte[] encode(Message message) {
         return codec.encode(MessageFormat.INSTANCE, message);
+    }
+
+    /** Encodes a message with the stamp of some openings, if there are any and it has room for them. */
+    byte[] encode(Message message, List<Opening> openings) {
+        try {
+            return encode(openings.isEmpty() ? message : Stamps.with(message, Stamps.row(openings, codec)));
+        } catch (LimitExceededException noRoom) { // the rows matter more
+            return encode(message);
+        }
     }
 
     Profile profile() {
@@ -181,7 +192,7 @@ public final class Replies {
                         Request.of(pull, capabilities, state.settings().rules()));
     }
 
-    private boolean isBelowFloor(VersionVector seen) {
+    boolean isBelowFloor(VersionVector seen) {
         return state.settings().rules().isBelowFloor(seen, state.received().floor());
     }
 

@@ -94,9 +94,12 @@ public final class RowBatch {
     }
 
     boolean isFull() {
-        return !large.isEmpty()
-                || bytes >= Math.min(state.settings().batchLimits().rowBytes(), codecs.unitBytes())
-                || rows.size() + receipts.size() >= MAX_ROWS;
+        return !large.isEmpty() || isFull(state, codecs, rows.size() + receipts.size(), bytes);
+    }
+
+    static boolean isFull(ReplicaState state, Codecs codecs, int rows, long bytes) {
+        return rows >= MAX_ROWS
+                || bytes >= Math.min(state.settings().batchLimits().rowBytes(), codecs.unitBytes());
     }
 
     List<Message.Row> rows() {

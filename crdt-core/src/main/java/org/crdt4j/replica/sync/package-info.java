@@ -18,6 +18,8 @@
  * fills on demand. {@code Claims} checks the versions in messages. Higher packages take part through two interfaces: an
  * {@code IdentityGuard} sees each message first, and a {@code Comparison} gets those about diverged content.
  *
+ * <p>{@code Export} writes the state of one moment: it reads {@code FrozenObjects}, and {@code ExportMessages} packs their rows.
+ *
  * <p>Invariants:
  *
  * <ul>

@@ -152,6 +152,7 @@ public final class UnreadableObjects {
 
     private UnreadableEntry unreadable(ObjectEntry<?, ?, ?> entry, CrdtException reason) {
         if (entry instanceof UnreadableEntry present) {
+            state.objects().beforeChange(present);
             addNew(present);
             return present;
         }
