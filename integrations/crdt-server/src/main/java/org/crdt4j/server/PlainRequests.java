@@ -5,9 +5,11 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.crdt4j.spaces.socket.Handshake;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -43,7 +45,14 @@ final class PlainRequests extends Handler.Wrapper {
         HttpRoutes.Reply reply = answer.orElseThrow();
         response.setStatus(reply.status());
         reply.headers().forEach(response.getHeaders()::put);
-        response.write(true, ByteBuffer.wrap(reply.body()), callback);
+        response.getHeaders().put(HttpHeader.CONTENT_LENGTH, reply.body().length);
+        Content.copy(Content.Source.from(divided(reply.body())), response, callback);
         return true;
+    }
+
+    private static ByteBuffer[] divided(byte[] body) {
+        return IntStream.iterate(0, from -> from < body.length, from -> from + SocketServer.WRITE_BYTES)
+                .mapToObj(from -> ByteBuffer.wrap(body, from, Math.min(SocketServer.WRITE_BYTES, body.length - from)))
+                .toArray(ByteBuffer[]::new);
     }
 }

@@ -29,6 +29,9 @@ public final class SocketServer implements AutoCloseable {
     /* A token of 16 KiB, in a header and in the address, and cookies of the same size fit. */
     private static final int HEADER_BYTES = 64 << 10;
 
+    /* The JDK keeps direct memory of the size of its largest write for each thread, and Jetty has up to 200 threads. */
+    static final int WRITE_BYTES = 16 << 10;
+
     private final Server jetty;
     private final ServerConnector connector;
     private final Map<String, Links> endpoints = new LinkedHashMap<>();
@@ -43,6 +46,9 @@ public final class SocketServer implements AutoCloseable {
         http.setRequestHeaderSize(HEADER_BYTES);
         http.setMaxResponseHeaderSize(HEADER_BYTES); // the answer repeats a subprotocol, which may be a token
         http.setUriCompliance(UriCompliance.UNSAFE); // a path names a document, never a file
+        // Each connection that waits would otherwise hold direct memory, of which containers allow little.
+        http.setUseInputDirectByteBuffers(false);
+        http.setUseOutputDirectByteBuffers(false);
         SslContextFactory.Server tls = null;
         if (settings.tls != null) {
             tls = new SslContextFactory.Server();

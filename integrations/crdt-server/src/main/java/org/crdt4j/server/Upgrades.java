@@ -40,6 +40,7 @@ final class Upgrades extends Handler.Abstract {
                 .toList();
         this.origins = origins;
         sockets.setIdleTimeout(Duration.ofMinutes(5)); // only for a socket that does not close; the link pings
+        sockets.setMaxFrameSize(SocketServer.WRITE_BYTES); // Jetty divides longer frames, in both directions
         addBean(components);
     }
 
