@@ -24,6 +24,7 @@ final class Jdk {
     }
 
     static <T> Function<Class<?>, T> classValue(Function<Class<?>, T> compute) {
+        Function<Class<?>, T> ofOuterClasses = PerClass.inMap(compute);
         final class Values extends ClassValue<T> implements Function<Class<?>, T> {
             @Override
             protected T computeValue(Class<?> type) {
@@ -32,10 +33,23 @@ final class Jdk {
 
             @Override
             public T apply(Class<?> type) {
-                return get(type);
+                return outlivesLibrary(type) ? ofOuterClasses.apply(type) : get(type);
             }
         }
         return new Values();
+    }
+
+    /* A class keeps its ClassValues. So a value on String, or on a class of a container, would keep the loader of this library. */
+    private static boolean outlivesLibrary(Class<?> type) {
+        ClassLoader loader = type.getClassLoader();
+        ClassLoader outer = Jdk.class.getClassLoader();
+        if (loader == null || loader == outer) {
+            return loader == null;
+        }
+        while (outer != null && outer != loader) {
+            outer = outer.getParent();
+        }
+        return outer != null;
     }
 
     static boolean isHidden(Class<?> type) {

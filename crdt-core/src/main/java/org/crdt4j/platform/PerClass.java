@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * A value that is computed once for each class. On a JVM it is a {@code ClassValue}, which lets classes be unloaded. Thread-safe.
+ * A value that is computed once for each class. On a JVM it keeps neither the application's classes nor those of this library from being unloaded. Thread-safe.
  *
  * @param <T> the type of the values
  */
