@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,14 +17,23 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.BoundedCounter;
+import org.crdt4j.counter.CounterMap;
+import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.log.CausalLog;
 import org.crdt4j.log.Reservations;
+import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.map.LastWriterWinsMap;
+import org.crdt4j.map.MultiMap;
+import org.crdt4j.map.ObservedRemoveMap;
+import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpCausalLog;
+import org.crdt4j.op.OpCounterMap;
 import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.op.OpLastWriterWinsRegister;
+import org.crdt4j.op.OpReplica;
 import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedLog;
 import org.crdt4j.replica.ReplicatedMap;
 import org.crdt4j.replica.ReplicatedRegister;
@@ -139,5 +149,79 @@ class UniformMethodsTest {
         map.put("a", true);
         assertEquals(set.state(), map.state());
         assertNotEquals((Object) set, map);
+    }
+
+    @Test
+    void maps_tellPresentKeysFromRemovedOnes() {
+        var timed = new LastWriterWinsMap<String, Integer>();
+        var leased = new ExpiringMap<String, Integer>();
+        var multi = new MultiMap<String, Integer>();
+        var counts = new CounterMap<String>();
+        var nested = ObservedRemoveMap.create(String.class, ResettableCounter.type());
+        var opTimed = new OpReplica<>(OpLastWriterWinsMap.<String, Integer>type());
+        var opCounts = new OpReplica<>(OpCounterMap.<String>type());
+        for (String key : List.of("kept", "gone")) {
+            timed.put(key, 1);
+            leased.put(key, 1, Duration.ofDays(1));
+            multi.put(key, 1);
+            counts.increment(key);
+            nested.update(key, ResettableCounter::increment);
+            opTimed.update(map -> map.put(key, 1));
+        }
+        timed.remove("gone");
+        leased.remove("gone");
+        multi.remove("gone", 1);
+        counts.remove("gone");
+        nested.remove("gone");
+        opTimed.update(map -> map.remove("gone"));
+        opCounts.update(map -> map.increment("kept"));
+        var seven = new ResettableCounter();
+        seven.increment(7);
+        for (String key : List.of("kept", "gone", "unknown")) {
+            int expected = key.equals("kept") ? 1 : 7;
+            assertEquals(expected, timed.getOrDefault(key, 7));
+            assertEquals(expected, leased.getOrDefault(key, 7));
+            assertEquals(Set.of(expected), multi.getOrDefault(key, Set.of(7)));
+            assertEquals(expected, counts.getOrDefault(key, 7));
+            assertEquals(expected, nested.getOrDefault(key, seven).value());
+            assertEquals(expected, opTimed.object().getOrDefault(key, 7));
+            assertEquals(expected, opCounts.object().getOrDefault(key, 7));
+            assertEquals(expected == 1, timed.containsKey(key));
+            assertEquals(expected == 1, leased.containsKey(key));
+            assertEquals(expected == 1, opTimed.object().containsKey(key));
+        }
+        assertEquals(1, nested.size());
+    }
+
+    @Test
+    void sets_canBeChangedWhileTheyAreIterated() {
+        var from = new AddWinsSet<Integer>();
+        from.addAll(List.of(1, 2, 3));
+        var to = new OpReplica<>(OpAddWinsSet.<Integer>type());
+        for (int element : from) {
+            from.remove(element);
+            to.update(set -> set.add(element));
+        }
+        to.object().forEach(element -> from.add(-element));
+        assertEquals(Set.of(-1, -2, -3), from.value());
+    }
+
+    @Test
+    void valueOfAHandle_isASnapshot() {
+        try (Replica replica = Replica.builder("dublin").open()) {
+            List<Object> values = new ArrayList<>();
+            for (int element : List.of(1, 2)) {
+                replica.set("set").add(element);
+                replica.list("list").add(element);
+                replica.causalLog("log").append(element);
+                replica.map("map").put("key", element);
+                values.add(List.of(
+                        replica.set("set").value(),
+                        replica.list("list").value(),
+                        replica.causalLog("log").value(),
+                        replica.map("map").value()));
+            }
+            assertEquals(List.of(Set.of(1), List.of(1), List.of(1), Map.of("key", 1)), values.get(0));
+        }
     }
 }

@@ -2,6 +2,7 @@
 package org.crdt4j.counter;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.Map;
@@ -313,6 +314,11 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     @Override
     public String toString() {
         return "BoundedCounter[" + bigValue() + "]";
+    }
+
+    @JsonCreator
+    private static BoundedCounter fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.counter;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -117,6 +118,11 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
      */
     public long get(Object key) {
         return Exact.toLong(bigValue(key));
+    }
+
+    /** Returns the count of a key as {@link #get} does, or a default if the key is absent. */
+    public long getOrDefault(Object key, long otherwise) {
+        return containsKey(key) ? get(key) : otherwise;
     }
 
     /**
@@ -347,6 +353,11 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
 
     private static BigInteger sumOf(@Nullable CountStore counts) {
         return counts == null ? BigInteger.ZERO : counts.sum();
+    }
+
+    @JsonCreator
+    private static CounterMap<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.counter;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.math.BigInteger;
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
@@ -146,6 +147,7 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
 
     @Override
     public boolean join(Tally delta) {
+        checkJoin();
         BigInteger before = hasObserver() ? bigValue() : BigInteger.ZERO;
         boolean grew = delta.joinInto(counts.all());
         report(before);
@@ -180,6 +182,11 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
     @Override
     public String toString() {
         return "GrowOnlyCounter[" + bigValue() + "]";
+    }
+
+    @JsonCreator
+    private static GrowOnlyCounter fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

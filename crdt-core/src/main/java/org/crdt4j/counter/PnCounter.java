@@ -2,6 +2,7 @@
 package org.crdt4j.counter;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.math.BigInteger;
 import java.util.LinkedHashSet;
@@ -192,6 +193,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
 
     @Override
     public boolean join(Tallies delta) {
+        checkJoin();
         BigInteger before = hasObserver() ? bigValue() : BigInteger.ZERO;
         boolean grew = delta.joinInto(counts.all());
         report(before);
@@ -403,6 +405,11 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static PnCounter fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.counter;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.math.BigInteger;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
@@ -239,6 +240,11 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     @Override
     public String toString() {
         return "ResettableCounter[" + bigValue() + "]";
+    }
+
+    @JsonCreator
+    private static ResettableCounter fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -115,6 +115,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * @param committed the delta
      */
     protected final Causal<S> commit(S changed, Causal<S> committed) {
+        checkWritable();
         if (changed
                 != store) { // usually edited in place, and writing a reference costs a barrier of the garbage collector
             store = changed;
@@ -168,6 +169,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
 
     @Override
     public final boolean join(Causal<S> delta) {
+        checkJoin(delta);
         return delta.joinInto(this) || join(delta, delta.seen());
     }
 
@@ -179,12 +181,36 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * @return whether this state grew
      */
     public final boolean join(Causal<S> delta, DotCover senderSaw) {
+        checkJoin(delta);
         DotCover seen = replicaContext.seen();
         if (take(delta.store(), seen, senderSaw)) {
             delta.addSeenTo(replicaContext.context());
             return true;
         }
         return join(delta, new JoinScope(seen, senderSaw, owner()));
+    }
+
+    /* A replica never joins while it collects an update. A mutator of the application's own type may join the delta that it commits. */
+    private void checkJoin(Causal<S> delta) {
+        checkWritable();
+        if (collector != null && isInReplica() && (this instanceof SerializableObject || hasForeignEvents(delta))) {
+            throw Copies.refusalOfJoin(this);
+        }
+    }
+
+    private boolean isInReplica() {
+        return parent == null ? isOwnedByReplica : parent.isInReplica();
+    }
+
+    private boolean hasForeignEvents(Causal<S> delta) {
+        return !delta.context().minus(replicaContext.context().snapshot()).origins().stream()
+                .allMatch(replicaContext.replica()::equals);
+    }
+
+    private void checkWritable() {
+        if (parent != null) {
+            replicaContext.checkWritable();
+        }
     }
 
     /**

@@ -138,6 +138,14 @@ public final class Copies {
                 + ", or copy the content with value() and methods such as add and put");
     }
 
+    /** Returns the refusal of a join within an update of a replica. The update's event would not have what was joined. */
+    static IllegalStateException refusalOfJoin(Object object) {
+        return new IllegalStateException("this " + object.getClass().getSimpleName()
+                + " belongs to a Replica, which would neither store nor send what is joined into it."
+                + " To move a plain object in, copy its value at one replica, as in set.addAll(plain.value())"
+                + " or counter.increment(plain.value())");
+    }
+
     /** Joins a delta that is known to have the type of the object, and returns whether the state grew. */
     @SuppressWarnings("unchecked")
     public static <D extends Delta<D>> boolean join(Crdt<D, ?> object, Delta<?> delta) {

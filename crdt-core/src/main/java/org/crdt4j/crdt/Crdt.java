@@ -28,6 +28,8 @@ public interface Crdt<D extends Delta<D>, C> {
      *
      * @param delta a delta or state of another replica
      * @return whether this state grew; if not, the delta need not be forwarded
+     * @throws IllegalStateException in an update of an object that belongs to a {@code Replica}, which would neither store nor send the
+     *     delta; copy the value with methods such as {@code addAll} instead
      */
     boolean join(D delta);
 

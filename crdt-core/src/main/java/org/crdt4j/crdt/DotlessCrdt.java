@@ -3,6 +3,7 @@ package org.crdt4j.crdt;
 
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,14 @@ public abstract class DotlessCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
             collector.add(delta);
         }
         return delta;
+    }
+
+    /** Refuses a join by the application within an update of a replica. */
+    @InternalApi
+    protected final void checkJoin() {
+        if (collector != null && isOwnedByReplica) {
+            throw Copies.refusalOfJoin(this);
+        }
     }
 
     @Override

@@ -55,6 +55,13 @@ public abstract class LatticeCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
 
     @Override
     public final boolean join(D delta) {
+        if (collected != null && isOwnedByReplica) {
+            if (this instanceof SerializableObject) {
+                throw Copies.refusalOfJoin(this);
+            }
+            /* A mutator of the application's own type may call this, so the delta becomes a part of the update. */
+            collected = collected.join(delta);
+        }
         return grow(delta);
     }
 

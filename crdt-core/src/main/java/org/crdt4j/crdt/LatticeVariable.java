@@ -2,6 +2,7 @@
 package org.crdt4j.crdt;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Objects;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
@@ -82,6 +83,11 @@ public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, Value
         if (!lattice.join(state().value(), lattice.bottom()).equals(state().value())) {
             throw new IllegalStateException("the bottom of the lattice adds something to " + state());
         }
+    }
+
+    @JsonCreator
+    private static LatticeVariable<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -72,6 +72,10 @@ public interface ReplicaContext extends EventSource {
      */
     default void admit(Object value) {}
 
+    /** Refuses the change of a child that its map would not get. */
+    @InternalApi
+    default void checkWritable() {}
+
     /** {@return which identities may get the rights of a bounded counter} */
     @InternalApi
     default RightsRule rightsRule() {

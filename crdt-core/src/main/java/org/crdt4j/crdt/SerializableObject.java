@@ -24,7 +24,16 @@ public interface SerializableObject extends Serializable {
         return withoutOptionals(value());
     }
 
-    private static @Nullable Object withoutOptionals(@Nullable Object value) {
+    /** Returns what the creator for Jackson throws. Each class needs one, or Jackson would call a constructor and return an empty object. */
+    static UnsupportedOperationException refusalOfJson() {
+        return new UnsupportedOperationException(
+                "JSON has only the value of this object, without the history that a merge needs."
+                        + " Declare the property as byte[] and use codec.save and codec.load, or the snapshot of an OpReplica."
+                        + " To read only the value, declare a Map, a Set or a number");
+    }
+
+    /** Returns a value in which the content of each {@code Optional} replaces it. */
+    static @Nullable Object withoutOptionals(@Nullable Object value) {
         if (value instanceof Lattice.Both<?, ?> pair) {
             return withoutOptionals(new TreeMap<>(Map.of("first", pair.first(), "second", pair.second())));
         }

@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -667,6 +668,11 @@ public final class Document
     @SuppressWarnings("unchecked")
     private static void lift(String name, Map<?, ?> inside, Map<Path, Optional<Object>> whole) {
         inside.forEach((path, change) -> whole.put(((Path) path).within(name), (Optional<Object>) change));
+    }
+
+    @JsonCreator
+    private static Document fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.flag;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.ReplicaId;
@@ -137,6 +138,11 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
     @Override
     public @Nullable ValueChange<Boolean> change(RemoveWins before, RemoveWins after) {
         return ValueChange.between(before.isThere(), after.isThere());
+    }
+
+    @JsonCreator
+    private static DisableWinsFlag fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

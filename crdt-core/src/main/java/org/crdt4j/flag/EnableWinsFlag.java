@@ -2,6 +2,7 @@
 package org.crdt4j.flag;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.ReplicaId;
@@ -117,6 +118,11 @@ public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean
     @Override
     public @Nullable ValueChange<Boolean> change(DotSet before, DotSet after) {
         return ValueChange.between(!before.isEmpty(), !after.isEmpty());
+    }
+
+    @JsonCreator
+    private static EnableWinsFlag fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.flag;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Objects;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.CrdtType;
@@ -136,6 +137,11 @@ public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueCha
         public boolean isBottom() {
             return this == OFF;
         }
+    }
+
+    @JsonCreator
+    private static GrowOnlyFlag fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.log;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -372,6 +373,11 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>>
             throw new IllegalStateException("the order is " + entries() + ", waiting " + waiting() + ", but should be "
                     + rebuilt.entries() + ", waiting " + rebuilt.waiting());
         }
+    }
+
+    @JsonCreator
+    private static CausalLog<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

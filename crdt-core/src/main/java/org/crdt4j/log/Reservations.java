@@ -2,6 +2,7 @@
 package org.crdt4j.log;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -453,6 +454,11 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
                 .map(each -> each.units() + (each.isAccepted() ? " accepted" : " rejected") + " (" + each.id() + ")")
                 .toList();
         return texts.isEmpty() ? "" : "; " + label + ": " + String.join(", ", texts);
+    }
+
+    @JsonCreator
+    private static Reservations fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.map;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -189,6 +190,16 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
      */
     public Optional<V> get(Object key) {
         return shown(key, store().get(key));
+    }
+
+    /** Returns the value of a key, or a default if {@link #get} is empty. */
+    public V getOrDefault(Object key, V otherwise) {
+        return get(key).orElse(otherwise);
+    }
+
+    /** Returns whether a key has a value. */
+    public boolean containsKey(Object key) {
+        return get(key).isPresent();
     }
 
     /** {@return the number of keys with a value that has not expired here} */
@@ -656,6 +667,11 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         if (shown != size()) {
             throw new IllegalStateException("size is " + size() + ", but " + shown + " entries have not expired");
         }
+    }
+
+    @JsonCreator
+    private static ExpiringMap<?, ?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.map;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
@@ -118,6 +119,16 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
      */
     public Optional<V> get(Object key) {
         return Optional.ofNullable(TimedWrites.value(store(), key));
+    }
+
+    /** Returns the value of a key, or a default if {@link #get} is empty. */
+    public V getOrDefault(Object key, V otherwise) {
+        return get(key).orElse(otherwise);
+    }
+
+    /** Returns whether a key has a value. */
+    public boolean containsKey(Object key) {
+        return get(key).isPresent();
     }
 
     /**
@@ -249,6 +260,11 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
                 }
             };
         }
+    }
+
+    @JsonCreator
+    private static LastWriterWinsMap<?, ?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

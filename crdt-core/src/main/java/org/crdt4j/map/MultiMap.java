@@ -2,6 +2,7 @@
 package org.crdt4j.map;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -108,6 +109,11 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
         return valuesOf(key).get(value) != null;
     }
 
+    /** Returns whether a key has at least one value. */
+    public boolean containsKey(Object key) {
+        return store().containsKey(key);
+    }
+
     /**
      * Returns the values of a key.
      *
@@ -116,6 +122,11 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
     public Set<V> get(Object key) {
         return new LiveSet<>(
                 () -> valuesOf(key).keys().iterator(), () -> valuesOf(key).size(), value -> contains(key, value));
+    }
+
+    /** Returns the values of a key as {@link #get} does, or a default if it has none. */
+    public Set<V> getOrDefault(Object key, Set<V> otherwise) {
+        return containsKey(key) ? get(key) : otherwise;
     }
 
     private DotMap<V, DotSet> valuesOf(Object key) {
@@ -281,6 +292,11 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
 
     private DotMap<V, DotSet> orEmpty(@Nullable DotMap<V, DotSet> values) {
         return values == null ? DotMap.empty() : values;
+    }
+
+    @JsonCreator
+    private static MultiMap<?, ?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -92,6 +92,10 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return within(typeOf(key).over(replicaContext(), store));
     }
 
+    private T readOnlyChild(K key, S store) {
+        return within(typeOf(key).over(UpdateContext.closed(replicaContext()), store));
+    }
+
     /** Returns whether a key is present. */
     protected final boolean hasKey(K key) {
         return isAlive(key, store().get(key));
@@ -153,14 +157,14 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
      * Runs a query on a child.
      *
      * @param <A> the result
-     * @param query reads from the child and returns a non-null result; changes that it makes are lost
+     * @param query reads from the child and returns a non-null result; the child refuses changes with an {@link IllegalStateException}
      * @return the result, empty if the key is absent
      */
     protected final <A> Optional<A> readKey(K key, Function<? super T, ? extends A> query) {
         KeyStore<S> entry = store().get(key);
         return entry == null || !isAlive(key, entry)
                 ? Optional.empty()
-                : Optional.of(query.apply(nested(key, child(key, entry.child()))));
+                : Optional.of(query.apply(nested(key, readOnlyChild(key, entry.child()))));
     }
 
     /**
@@ -220,6 +224,7 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     private Causal<DotMap<K, KeyStore<S>>> mutate(
             K key, Consumer<? super T> mutators, Mutation mutation, KeyRole role) {
         Objects.requireNonNull(key, "key");
+        replicaContext().checkWritable();
         KeyStore<S> before = store().get(key);
         DotSet aliveBefore = before == null ? DotSet.empty() : before.alive();
         UpdateContext update = new UpdateContext(replicaContext());
@@ -234,6 +239,7 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
             update.passTo(replicaContext());
         } finally {
             update.rollBack(); // nothing is left to roll back after a success
+            update.close();
         }
         if (mutation != Mutation.UPDATE && childDelta.isBottom()) {
             return nothing();

@@ -2,10 +2,14 @@
 package org.crdt4j.map;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.ReplicaId;
@@ -21,6 +25,7 @@ import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A map from keys to replicated children of one causal type: sets, counters, registers or maps, nested to any depth (OR-map).
@@ -128,6 +133,40 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
         return hasKey(asKey(key));
     }
 
+    /**
+     * Returns the child of a key as it is now. It refuses changes with an {@link IllegalStateException}; make them with {@link #update}.
+     *
+     * @return the child, empty if the key is absent
+     */
+    public Optional<T> get(Object key) {
+        frozenStore(); // a later merge must not edit the child's store in place
+        return read(key, child -> child);
+    }
+
+    /** Returns the child of a key as {@link #get} does, or a default if the key is absent. */
+    public T getOrDefault(Object key, T otherwise) {
+        return get(key).orElse(otherwise);
+    }
+
+    /** Returns the number of keys, at the cost that {@link #keys} states. */
+    public int size() {
+        return keys().size();
+    }
+
+    @InternalApi
+    @Override
+    public Object jsonValue() {
+        Map<K, @Nullable Object> values = new HashMap<>();
+        for (K key : keys()) {
+            get(key).ifPresent(child -> values.put(
+                    key,
+                    child instanceof SerializableObject builtIn
+                            ? builtIn.jsonValue()
+                            : SerializableObject.withoutOptionals(child.value())));
+        }
+        return values;
+    }
+
     /* a key can be looked up by any equal object */
     @SuppressWarnings("unchecked")
     private K asKey(Object key) {
@@ -138,7 +177,7 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
      * Runs a query on a child.
      *
      * @param <A> the result
-     * @param query reads from the child and returns a non-null result; changes that it makes are lost
+     * @param query reads from the child and returns a non-null result; the child refuses changes with an {@link IllegalStateException}
      * @return the result, empty if the key is absent
      */
     public <A> Optional<A> read(Object key, Function<? super T, ? extends A> query) {
@@ -175,6 +214,11 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
     @Override
     protected MapChange<K, Optional<C>> reportOf(MapChange<K, Optional<C>> change) {
         return change;
+    }
+
+    @JsonCreator
+    private static ObservedRemoveMap<?, ?, ?, ?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

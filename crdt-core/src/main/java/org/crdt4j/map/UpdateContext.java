@@ -12,13 +12,37 @@ import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.internal.RollbackActions;
 import org.crdt4j.internal.Tentative;
 
-/** The context of a child during one update: that of its map, and what to roll back if the update fails. */
+/** The context of a child during one update: that of its map, and what to roll back if the update fails. Outside of an update it refuses changes. */
 final class UpdateContext extends RollbackActions implements ReplicaContext {
 
     private final ReplicaContext root;
+    private boolean isClosed;
 
     UpdateContext(ReplicaContext ofMap) {
         root = ofMap instanceof UpdateContext outer ? outer.root : ofMap;
+    }
+
+    /** Returns the context of a child that is only read. */
+    static UpdateContext closed(ReplicaContext ofMap) {
+        if (ofMap instanceof UpdateContext outer && outer.isClosed) {
+            return outer;
+        }
+        UpdateContext context = new UpdateContext(ofMap);
+        context.close();
+        return context;
+    }
+
+    void close() {
+        isClosed = true;
+    }
+
+    @Override
+    public void checkWritable() {
+        if (isClosed) {
+            throw new IllegalStateException(
+                    "this object is nested in a map or a document, and can be changed only within an update of"
+                            + " its key, as in map.update(key, child -> child.add(element))");
+        }
     }
 
     @Override
@@ -43,16 +67,19 @@ final class UpdateContext extends RollbackActions implements ReplicaContext {
 
     @Override
     public Dot nextDot() {
+        checkWritable();
         return root.nextDot();
     }
 
     @Override
     public long nextEvent() {
+        checkWritable();
         return root.nextEvent();
     }
 
     @Override
     public long nextEvents(int count) {
+        checkWritable();
         return root.nextEvents(count);
     }
 

@@ -2,9 +2,11 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -76,6 +78,7 @@ public final class OpAddWinsSet<E> extends OpSet<E, AddWinsSet<E>, Causal<DotMap
      * Prepares to add an element. Adding an element that is already present has an effect too: the element then survives a concurrent
      * remove.
      */
+    @CheckReturnValue
     public Operation<E> add(E element) {
         DotSet observed = dotsOf(kernel(), element);
         return new Add<>(observed.isEmpty() ? element : storeOf(kernel()).keyLike(element), observed);
@@ -86,11 +89,13 @@ public final class OpAddWinsSet<E> extends OpSet<E, AddWinsSet<E>, Causal<DotMap
      *
      * @return the operation; it has no effect if the element is absent
      */
+    @CheckReturnValue
     public Operation<E> remove(E element) {
         return new Remove<>(element, dotsOf(kernel(), element));
     }
 
     /** Prepares to remove every element and cancel the adds that this replica has seen. */
+    @CheckReturnValue
     public Operation<E> clear() {
         return new Clear<>(seen());
     }
@@ -182,6 +187,11 @@ public final class OpAddWinsSet<E> extends OpSet<E, AddWinsSet<E>, Causal<DotMap
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpAddWinsSet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

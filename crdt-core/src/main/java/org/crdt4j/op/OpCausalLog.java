@@ -2,12 +2,14 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -152,6 +154,7 @@ public final class OpCausalLog<E>
     }
 
     /** Prepares to append a post with the present time, as an answer to the newest posts here. */
+    @CheckReturnValue
     public Operation<E> append(E item) {
         return new Post<>(item, EventTime.after(kernel().latest()), kernel().newest());
     }
@@ -160,6 +163,7 @@ public final class OpCausalLog<E>
      * Prepares to append a post with a given time, for events that carry their own, as an answer to the newest posts here. It comes after
      * them even if its time is earlier.
      */
+    @CheckReturnValue
     public Operation<E> append(E item, HybridTimestamp time) {
         return new Post<>(item, EventTime.of(time), kernel().newest());
     }
@@ -170,6 +174,7 @@ public final class OpCausalLog<E>
      * @param item the item to post
      * @param time the time of the event, from 1970 on, in whole milliseconds
      */
+    @CheckReturnValue
     public Operation<E> append(E item, Instant time) {
         return append(item, HybridTimestamp.of(time));
     }
@@ -181,6 +186,7 @@ public final class OpCausalLog<E>
      * @param after the posts that it answers; removed posts are ignored. Empty if it answers no post
      * @throws IllegalArgumentException if a post to answer is neither here nor removed
      */
+    @CheckReturnValue
     public Operation<E> append(E item, HybridTimestamp time, Collection<Dot> after) {
         return new Post<>(item, EventTime.of(time), kernel().answered(after));
     }
@@ -192,6 +198,7 @@ public final class OpCausalLog<E>
      * @param time the time of the event, from 1970 on, in whole milliseconds
      * @param after the posts that it answers; removed posts are ignored. Empty if it answers no post
      */
+    @CheckReturnValue
     public Operation<E> append(E item, Instant time, Collection<Dot> after) {
         return append(item, HybridTimestamp.of(time), after);
     }
@@ -203,6 +210,7 @@ public final class OpCausalLog<E>
      * @param answers the places of the posts that it answers; empty if it answers no post
      * @see SourceConsumer#accept
      */
+    @CheckReturnValue
     public Operation<E> appendRecorded(E item, HybridTimestamp time, Collection<SourceId> answers) {
         return new Post<>(
                 item,
@@ -217,6 +225,7 @@ public final class OpCausalLog<E>
      * @param time the time of the event, from 1970 on, in whole milliseconds
      * @param answers the places of the posts that it answers; empty if it answers no post
      */
+    @CheckReturnValue
     public Operation<E> appendRecorded(E item, Instant time, Collection<SourceId> answers) {
         return appendRecorded(item, HybridTimestamp.of(time), answers);
     }
@@ -226,6 +235,7 @@ public final class OpCausalLog<E>
      *
      * @return the operation; it has no effect if there is no post
      */
+    @CheckReturnValue
     public Operation<E> clear() {
         return new Clear<>(seen());
     }
@@ -311,6 +321,11 @@ public final class OpCausalLog<E>
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpCausalLog<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
@@ -47,6 +48,7 @@ public abstract sealed class OpCounter implements OpCrdt<OpPnCounter.Add, Sums, 
     }
 
     /** Prepares to add 1. */
+    @CheckReturnValue
     public Add increment() {
         return increment(1);
     }
@@ -56,6 +58,7 @@ public abstract sealed class OpCounter implements OpCrdt<OpPnCounter.Add, Sums, 
      *
      * @param amount the number to add
      */
+    @CheckReturnValue
     public abstract Add increment(long amount);
 
     @Override

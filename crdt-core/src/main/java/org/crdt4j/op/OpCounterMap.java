@@ -2,6 +2,7 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.math.BigInteger;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
@@ -108,6 +110,16 @@ public final class OpCounterMap<K>
         return Exact.toLong(bigValue(key));
     }
 
+    /** Returns the count of a key as {@link #get} does, or a default if the key is absent. */
+    public long getOrDefault(Object key, long otherwise) {
+        return containsKey(key) ? get(key) : otherwise;
+    }
+
+    /** Returns whether a key was counted. */
+    public boolean containsKey(Object key) {
+        return counts.containsKey(key);
+    }
+
     /**
      * Returns the count of a key.
      *
@@ -133,6 +145,7 @@ public final class OpCounterMap<K>
     }
 
     /** Prepares to add 1 to the count of a key. */
+    @CheckReturnValue
     public Add<K> increment(K key) {
         return increment(key, 1);
     }
@@ -142,11 +155,13 @@ public final class OpCounterMap<K>
      *
      * @param amount the number to add; negative to subtract
      */
+    @CheckReturnValue
     public Add<K> increment(K key, long amount) {
         return new Add<>(Map.of(key, amount));
     }
 
     /** Prepares to subtract 1 from the count of a key. */
+    @CheckReturnValue
     public Add<K> decrement(K key) {
         return increment(key, -1);
     }
@@ -157,6 +172,7 @@ public final class OpCounterMap<K>
      * @param amount the number to subtract; negative to add
      * @throws ArithmeticException if the amount is {@link Long#MIN_VALUE}, which cannot be negated
      */
+    @CheckReturnValue
     public Add<K> decrement(K key, long amount) {
         return increment(key, Math.negateExact(amount));
     }
@@ -166,6 +182,7 @@ public final class OpCounterMap<K>
      *
      * @param amounts the number to add to each key, negative to subtract; empty for an event that counts nothing
      */
+    @CheckReturnValue
     public Add<K> incrementAll(Map<K, Long> amounts) {
         return new Add<>(amounts);
     }
@@ -303,6 +320,11 @@ public final class OpCounterMap<K>
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpCounterMap<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

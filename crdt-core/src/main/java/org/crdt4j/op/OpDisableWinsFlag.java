@@ -2,6 +2,7 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.OpType;
@@ -47,6 +48,11 @@ public final class OpDisableWinsFlag extends OpFlag<DisableWinsFlag, RemoveWins>
     @Override
     RemoveWins storeAfter(boolean isEnabling, Dot dot) {
         return isEnabling ? RemoveWins.added(dot) : RemoveWins.removed(dot);
+    }
+
+    @JsonCreator
+    private static OpDisableWinsFlag fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
@@ -47,6 +48,11 @@ public final class OpEnableWinsFlag extends OpFlag<EnableWinsFlag, DotSet> imple
     @Override
     DotSet storeAfter(boolean isEnabling, Dot dot) {
         return isEnabling ? DotSet.of(dot) : DotSet.empty();
+    }
+
+    @JsonCreator
+    private static OpEnableWinsFlag fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

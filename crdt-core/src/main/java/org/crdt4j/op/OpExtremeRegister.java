@@ -6,6 +6,7 @@ import java.io.Serializable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.Lattice;
@@ -64,6 +65,7 @@ public abstract sealed class OpExtremeRegister<T extends ExtremeRegister<V>, V e
      *
      * @param value the value; it must be immutable
      */
+    @CheckReturnValue
     public Assign<V> assign(V value) {
         return new Assign<>(value);
     }

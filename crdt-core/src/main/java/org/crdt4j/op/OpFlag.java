@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.crdt.Causal;
@@ -40,6 +41,7 @@ public abstract sealed class OpFlag<T extends CausalCrdt<S, ValueChange<Boolean>
      * Prepares to turn the flag on. Where enabling wins, this has an effect even if the flag is already on: it then stays on in spite of a
      * concurrent disable.
      */
+    @CheckReturnValue
     public FlagOperation enable() {
         return new FlagOperation(true, dotsIn(storeOf(kernel())));
     }
@@ -48,6 +50,7 @@ public abstract sealed class OpFlag<T extends CausalCrdt<S, ValueChange<Boolean>
      * Prepares to turn the flag off. Where disabling wins, this has an effect even if the flag is already off: it then stays off in spite of
      * a concurrent enable.
      */
+    @CheckReturnValue
     public FlagOperation disable() {
         return new FlagOperation(false, dotsIn(storeOf(kernel())));
     }

@@ -2,6 +2,8 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.error.CorruptDataException;
@@ -50,6 +52,7 @@ public final class OpGrowOnlyCounter extends OpCounter implements SerializableOb
      * @throws IllegalArgumentException if the amount is negative
      */
     @Override
+    @CheckReturnValue
     public OpPnCounter.Add increment(long amount) {
         if (amount < 0) {
             throw new IllegalArgumentException(
@@ -65,6 +68,11 @@ public final class OpGrowOnlyCounter extends OpCounter implements SerializableOb
             throw new CorruptDataException(
                     "an operation takes " + operation.amount() + " from a counter that only grows");
         }
+    }
+
+    @JsonCreator
+    private static OpGrowOnlyCounter fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,9 +2,11 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.util.Collection;
 import java.util.Objects;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
@@ -58,11 +60,13 @@ public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>
      *
      * @return the operation; it has no effect if the element is already present
      */
+    @CheckReturnValue
     public Add<E> add(E element) {
         return new Add<>(Elements.of(Objects.requireNonNull(element, "element")));
     }
 
     /** Prepares to add several elements in one operation. */
+    @CheckReturnValue
     public Add<E> addAll(Collection<? extends E> elements) {
         return new Add<>(Elements.copyOf(elements));
     }
@@ -85,6 +89,11 @@ public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpGrowOnlySet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,12 +2,14 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
@@ -115,6 +117,16 @@ public final class OpLastWriterWinsMap<K, V>
         return kernel().get(key);
     }
 
+    /** Returns the value of a key, or a default if {@link #get} is empty. */
+    public V getOrDefault(Object key, V otherwise) {
+        return get(key).orElse(otherwise);
+    }
+
+    /** Returns whether a key has a value. */
+    public boolean containsKey(Object key) {
+        return get(key).isPresent();
+    }
+
     /**
      * Returns the number of keys.
      *
@@ -139,6 +151,7 @@ public final class OpLastWriterWinsMap<K, V>
     }
 
     /** Prepares to put a value with the present time. */
+    @CheckReturnValue
     public Operation<K, V> put(K key, V value) {
         return new Put<>(key, value, standing(key));
     }
@@ -150,6 +163,7 @@ public final class OpLastWriterWinsMap<K, V>
      * @param time the time of the event; later than the removals that were compacted
      * @throws IllegalArgumentException if the time is not later than the compacted removals and the key is unknown
      */
+    @CheckReturnValue
     public Operation<K, V> put(K key, V value, HybridTimestamp time) {
         return new Put<>(key, value, standing(key, time));
     }
@@ -159,6 +173,7 @@ public final class OpLastWriterWinsMap<K, V>
      *
      * @param time the time of the event, from 1970 on, in whole milliseconds
      */
+    @CheckReturnValue
     public Operation<K, V> put(K key, V value, Instant time) {
         return put(key, value, HybridTimestamp.of(time));
     }
@@ -167,6 +182,7 @@ public final class OpLastWriterWinsMap<K, V>
      * Prepares to remove a key with the present time. Removing an absent key is recorded too and wins against older puts, concurrent ones
      * included.
      */
+    @CheckReturnValue
     public Operation<K, V> remove(K key) {
         return new Remove<>(key, standing(key));
     }
@@ -177,6 +193,7 @@ public final class OpLastWriterWinsMap<K, V>
      * @param time the time of the event; later than the removals that were compacted
      * @throws IllegalArgumentException if the time is not later than the compacted removals and the key is unknown
      */
+    @CheckReturnValue
     public Operation<K, V> remove(K key, HybridTimestamp time) {
         return new Remove<>(key, standing(key, time));
     }
@@ -186,6 +203,7 @@ public final class OpLastWriterWinsMap<K, V>
      *
      * @param time the time of the event, from 1970 on, in whole milliseconds
      */
+    @CheckReturnValue
     public Operation<K, V> remove(K key, Instant time) {
         return remove(key, HybridTimestamp.of(time));
     }
@@ -195,6 +213,7 @@ public final class OpLastWriterWinsMap<K, V>
      *
      * @return the operation; it has no effect if the map is empty
      */
+    @CheckReturnValue
     public Operation<K, V> clear() {
         Map<K, Standing> before = new HashMap<>();
         HybridTimestamp latest = forgottenUntil();
@@ -322,6 +341,11 @@ public final class OpLastWriterWinsMap<K, V>
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpLastWriterWinsMap<?, ?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

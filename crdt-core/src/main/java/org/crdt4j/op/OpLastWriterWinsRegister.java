@@ -2,10 +2,12 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotSet;
@@ -99,6 +101,7 @@ public final class OpLastWriterWinsRegister<V>
     }
 
     /** Prepares to assign a value with the present time. */
+    @CheckReturnValue
     public Operation<V> assign(V value) {
         return assign(value, EventTime.after(forgottenUntil()));
     }
@@ -107,6 +110,7 @@ public final class OpLastWriterWinsRegister<V>
      * Prepares to assign a value with a given time, for events that carry their own. If the current value is newer, this write loses to it,
      * at this replica as at all others.
      */
+    @CheckReturnValue
     public Operation<V> assign(V value, HybridTimestamp time) {
         return assign(value, EventTime.of(time));
     }
@@ -116,6 +120,7 @@ public final class OpLastWriterWinsRegister<V>
      *
      * @param time the time of the event, from 1970 on, in whole milliseconds
      */
+    @CheckReturnValue
     public Operation<V> assign(V value, Instant time) {
         return assign(value, HybridTimestamp.of(time));
     }
@@ -129,6 +134,7 @@ public final class OpLastWriterWinsRegister<V>
      *
      * @return the operation; it has no effect if there is no value
      */
+    @CheckReturnValue
     public Operation<V> clear() {
         return new Clear<>(dotsIn(storeOf(kernel())));
     }
@@ -198,6 +204,11 @@ public final class OpLastWriterWinsRegister<V>
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpLastWriterWinsRegister<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Optional;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeValue;
@@ -43,6 +44,11 @@ public final class OpMaxRegister<V extends Comparable<? super V>> extends OpExtr
     public static <V extends Comparable<? super V>>
             OpType<OpMaxRegister<V>, Assign<V>, LatticeValue<Optional<V>>> type() {
         return new OpType<>("op-max-register", MaxRegister.<V>type(), OpMaxRegister::new, Assign.format());
+    }
+
+    @JsonCreator
+    private static OpMaxRegister<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Optional;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeValue;
@@ -42,6 +43,11 @@ public final class OpMinRegister<V extends Comparable<? super V>> extends OpExtr
     public static <V extends Comparable<? super V>>
             OpType<OpMinRegister<V>, Assign<V>, LatticeValue<Optional<V>>> type() {
         return new OpType<>("op-min-register", MinRegister.<V>type(), OpMinRegister::new, Assign.format());
+    }
+
+    @JsonCreator
+    private static OpMinRegister<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,9 +2,11 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.util.Objects;
 import java.util.Set;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotSet;
@@ -83,6 +85,7 @@ public final class OpMultiValueRegister<V>
     }
 
     /** Prepares to assign a value that replaces all values seen here. */
+    @CheckReturnValue
     public Operation<V> assign(V value) {
         return new Assign<>(value, dotsIn(storeOf(kernel())));
     }
@@ -92,6 +95,7 @@ public final class OpMultiValueRegister<V>
      *
      * @return the operation; it has no effect if there is no value
      */
+    @CheckReturnValue
     public Operation<V> clear() {
         return new Clear<>(dotsIn(storeOf(kernel())));
     }
@@ -160,6 +164,11 @@ public final class OpMultiValueRegister<V>
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpMultiValueRegister<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,8 +2,10 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.util.Objects;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.WireFormat;
@@ -51,11 +53,13 @@ public final class OpPnCounter extends OpCounter implements SerializableObject {
      * @param amount the number to add; negative to subtract
      */
     @Override
+    @CheckReturnValue
     public Add increment(long amount) {
         return new Add(amount);
     }
 
     /** Prepares to subtract 1. */
+    @CheckReturnValue
     public Add decrement() {
         return decrement(1);
     }
@@ -66,6 +70,7 @@ public final class OpPnCounter extends OpCounter implements SerializableObject {
      * @param amount the number to subtract; negative to add
      * @throws ArithmeticException if the amount is {@link Long#MIN_VALUE}, which cannot be negated
      */
+    @CheckReturnValue
     public Add decrement(long amount) {
         return new Add(Math.negateExact(amount));
     }
@@ -88,6 +93,11 @@ public final class OpPnCounter extends OpCounter implements SerializableObject {
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpPnCounter fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,9 +2,11 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -84,6 +86,7 @@ public final class OpRemoveWinsSet<E>
      * Prepares to add an element; a concurrent remove wins against this. Adding an element that is already present has an effect too: the
      * element then survives a concurrent {@link #clear}.
      */
+    @CheckReturnValue
     public Operation<E> add(E element) {
         return new Add<>(element, dotsOf(kernel(), element));
     }
@@ -91,6 +94,7 @@ public final class OpRemoveWinsSet<E>
     /**
      * Prepares to remove an element, whether it is present or not. This wins against adds that this replica has not seen yet.
      */
+    @CheckReturnValue
     public Operation<E> remove(E element) {
         return new Remove<>(element, dotsOf(kernel(), element));
     }
@@ -100,6 +104,7 @@ public final class OpRemoveWinsSet<E>
      *
      * @return the operation; it has no effect if there is none
      */
+    @CheckReturnValue
     public Operation<E> clear() {
         return new Clear<>(seen());
     }
@@ -112,6 +117,7 @@ public final class OpRemoveWinsSet<E>
      * otherwise adds that are concurrent with a dropped remove would win
      * @return the operation; it has no effect if there is no such tombstone
      */
+    @CheckReturnValue
     public Operation<E> forgetRemoves(VersionVector stable) {
         return new Forget<>(kernel().forgettable(stable));
     }
@@ -227,6 +233,11 @@ public final class OpRemoveWinsSet<E>
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpRemoveWinsSet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

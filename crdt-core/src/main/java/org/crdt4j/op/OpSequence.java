@@ -2,8 +2,10 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Collection;
 import java.util.List;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ListChange;
 import org.crdt4j.crdt.OpType;
@@ -70,6 +72,7 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
     }
 
     /** Prepares to add an element at the end. */
+    @CheckReturnValue
     public SequenceOperation add(E element) {
         return add(size(), element);
     }
@@ -80,6 +83,7 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      * @param index the index of the element before which it is inserted, or the size for the end
      * @throws IndexOutOfBoundsException if the index is out of range
      */
+    @CheckReturnValue
     public SequenceOperation add(int index, E element) {
         return SequenceOperation.insert(kernel(), index, List.of(element));
     }
@@ -90,6 +94,7 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      * @param index the index of the element before which they are inserted, or the size for the end
      * @throws IndexOutOfBoundsException if the index is out of range
      */
+    @CheckReturnValue
     public SequenceOperation addAll(int index, Collection<? extends E> elements) {
         return SequenceOperation.insert(kernel(), index, List.copyOf(elements));
     }
@@ -99,6 +104,7 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      *
      * @throws IndexOutOfBoundsException if the index is out of range
      */
+    @CheckReturnValue
     public SequenceOperation remove(int index) {
         return removeRange(index, index + 1);
     }
@@ -110,8 +116,14 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      * @param end the index after the last element
      * @throws IndexOutOfBoundsException if the range is invalid
      */
+    @CheckReturnValue
     public SequenceOperation removeRange(int start, int end) {
         return SequenceOperation.remove(kernel(), start, end);
+    }
+
+    @JsonCreator
+    private static OpSequence<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

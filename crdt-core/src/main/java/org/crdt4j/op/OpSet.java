@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,7 +28,8 @@ import org.crdt4j.set.ReadableSet;
  * @param <O> the operations
  */
 public abstract sealed class OpSet<E, T extends Crdt<D, SetChange<E>> & ReadableSet<E>, D extends Delta<D>, O>
-        extends KernelCrdt<T, D, SetChange<E>, O> permits OpAddWinsSet, OpRemoveWinsSet, OpGrowOnlySet, OpTwoPhaseSet {
+        extends KernelCrdt<T, D, SetChange<E>, O> implements Iterable<E>
+        permits OpAddWinsSet, OpRemoveWinsSet, OpGrowOnlySet, OpTwoPhaseSet {
 
     OpSet(CrdtType<T, D, SetChange<E>> kernel) {
         super(kernel);
@@ -79,6 +81,12 @@ public abstract sealed class OpSet<E, T extends Crdt<D, SetChange<E>> & Readable
     public Set<E> value() {
         ReadableSet<E> set = kernel();
         return set.value();
+    }
+
+    /** Iterates over {@link #value}, so the set may be changed meanwhile. */
+    @Override
+    public Iterator<E> iterator() {
+        return value().iterator();
     }
 
     @Override

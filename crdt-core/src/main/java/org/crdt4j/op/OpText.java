@@ -2,6 +2,8 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.SerializableObject;
@@ -69,6 +71,7 @@ public final class OpText extends SequenceOperations<Text, TextChange> implement
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
      */
+    @CheckReturnValue
     public SequenceOperation insert(int index, CharSequence text) {
         return SequenceOperation.insert(kernel(), index, text);
     }
@@ -78,6 +81,7 @@ public final class OpText extends SequenceOperations<Text, TextChange> implement
      *
      * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
+    @CheckReturnValue
     public SequenceOperation append(CharSequence text) {
         return insert(length(), text);
     }
@@ -90,8 +94,14 @@ public final class OpText extends SequenceOperations<Text, TextChange> implement
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
+    @CheckReturnValue
     public SequenceOperation delete(int start, int end) {
         return SequenceOperation.remove(kernel(), start, end);
+    }
+
+    @JsonCreator
+    private static OpText fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

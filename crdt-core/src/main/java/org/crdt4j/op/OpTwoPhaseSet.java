@@ -2,9 +2,11 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.util.Collection;
 import java.util.Objects;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Tagged;
@@ -71,16 +73,19 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
      *
      * @return the operation; it has no effect if the element is already present or was removed
      */
+    @CheckReturnValue
     public Operation<E> add(E element) {
         return new Add<>(Elements.of(Objects.requireNonNull(element, "element")));
     }
 
     /** Prepares to add several elements in one operation. It has no effect on those that were removed. */
+    @CheckReturnValue
     public Operation<E> addAll(Collection<? extends E> elements) {
         return new Add<>(Elements.copyOf(elements));
     }
 
     /** Prepares to remove an element permanently, whether it is present or not. */
+    @CheckReturnValue
     public Operation<E> remove(E element) {
         return new Remove<>(Elements.of(Objects.requireNonNull(element, "element")));
     }
@@ -90,6 +95,7 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
      *
      * @return the operation; it has no effect if the set is empty
      */
+    @CheckReturnValue
     public Operation<E> clear() {
         return new Remove<>(kernel().state().present());
     }
@@ -148,6 +154,11 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static OpTwoPhaseSet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.op;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -197,6 +198,11 @@ public final class PureOperationLog<O, V> implements OpCrdt<O, PureLog<O>, Value
     @Override
     public String toString() {
         return "PureOperationLog[" + value() + "]";
+    }
+
+    @JsonCreator
+    private static PureOperationLog<?, ?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

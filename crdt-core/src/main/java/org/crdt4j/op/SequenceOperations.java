@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
@@ -24,6 +25,7 @@ public abstract sealed class SequenceOperations<T extends Crdt<Causal<SequenceSt
     }
 
     /** Prepares to remove everything that this replica has seen. Concurrent insertions stay, at the beginning. */
+    @CheckReturnValue
     public final SequenceOperation clear() {
         return new SequenceOperation.Clear(seen());
     }

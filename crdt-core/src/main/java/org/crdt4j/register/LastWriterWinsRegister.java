@@ -2,6 +2,7 @@
 package org.crdt4j.register;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -174,6 +175,11 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
     @Override
     public String toString() {
         return "LastWriterWinsRegister" + value().stream().toList();
+    }
+
+    @JsonCreator
+    private static LastWriterWinsRegister<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.register;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Optional;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Lattice;
@@ -74,6 +75,11 @@ public final class MaxRegister<V extends Comparable<? super V>> extends ExtremeR
     @Override
     public MaxRegister<V> merge(MaxRegister<V> other) {
         return Mergeable.super.merge(other);
+    }
+
+    @JsonCreator
+    private static MaxRegister<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.register;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -148,6 +149,11 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
     @Override
     public @Nullable ValueChange<Set<V>> change(DotFun<V> before, DotFun<V> after) {
         return ValueChange.between(values(before), values(after));
+    }
+
+    @JsonCreator
+    private static MultiValueRegister<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.register;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeCrdt;
@@ -132,6 +133,11 @@ public final class StageRegister extends LatticeCrdt<LatticeValue<String>, Value
         if (!stages.names().contains(value())) {
             throw new IllegalStateException("'" + value() + "' is not one of the stages " + stages);
         }
+    }
+
+    @JsonCreator
+    private static StageRegister fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

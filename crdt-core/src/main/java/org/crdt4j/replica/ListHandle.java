@@ -140,6 +140,11 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
         return current();
     }
 
+    /** Returns the same immutable content as {@code snapshot()}, under the name that plain objects use. */
+    public final List<E> value() {
+        return current();
+    }
+
     /** Iterates over a snapshot of the elements. */
     @Override
     public final Iterator<E> iterator() {

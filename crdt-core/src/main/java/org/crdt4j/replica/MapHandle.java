@@ -45,6 +45,11 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
         return value == null ? otherwise : value;
     }
 
+    /** Returns the same immutable content as {@code snapshot()}, under the name that plain objects use. */
+    public final Map<K, V> value() {
+        return current();
+    }
+
     /**
      * Returns whether the map is empty.
      *

@@ -136,6 +136,11 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
         return current();
     }
 
+    /** Returns the same immutable content as {@code snapshot()}, under the name that plain objects use. */
+    public List<E> value() {
+        return current();
+    }
+
     /** {@return a read-only iterator over the current items, in order} */
     @Override
     public Iterator<E> iterator() {

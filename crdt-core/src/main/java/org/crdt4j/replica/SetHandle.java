@@ -149,4 +149,9 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
     public final Set<E> snapshot() {
         return lookUpValue();
     }
+
+    /** Returns the same immutable content as {@code snapshot()}, under the name that plain objects use. */
+    public final Set<E> value() {
+        return current();
+    }
 }

@@ -2,6 +2,7 @@
 package org.crdt4j.sequence;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -413,6 +414,11 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
     @Override
     public String toString() {
         return "MovableList" + value();
+    }
+
+    @JsonCreator
+    private static MovableList<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.sequence;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -527,6 +528,11 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
     @Override
     public String toString() {
         return text();
+    }
+
+    @JsonCreator
+    private static RichText fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.sequence;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -188,6 +189,11 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>>
         return new ListChange<>(splices.stream()
                 .map(splice -> new ListChange.Splice<E>(splice.index(), splice.removed(), elements(splice.inserted())))
                 .toList());
+    }
+
+    @JsonCreator
+    private static Sequence<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.sequence;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.List;
 import java.util.Objects;
 import org.crdt4j.causality.ReplicaId;
@@ -303,6 +304,11 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
                 .map(splice ->
                         new TextChange.Splice(splice.index(), splice.removed(), new String((char[]) splice.inserted())))
                 .toList());
+    }
+
+    @JsonCreator
+    private static Text fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.set;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -287,6 +288,11 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
     public void forEachChangedDot(
             DotMap<E, DotSet> before, DotMap<E, DotSet> after, DotConsumer gone, DotConsumer added) {
         before.forEachChangedDot(after, DotSet::forEachDot, gone, added);
+    }
+
+    @JsonCreator
+    private static AddWinsSet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.set;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -228,6 +229,11 @@ public final class ConfirmationSet<P>
                 throw new IllegalStateException(required + " of " + participants + " cannot be required");
             }
         });
+    }
+
+    @JsonCreator
+    private static ConfirmationSet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.set;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Objects;
@@ -115,12 +116,17 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
     }
 
     private Elements<E> commit(Elements<E> delta) {
-        join(delta);
+        grow(delta);
         return collect(delta);
     }
 
     @Override
     public boolean join(Elements<E> delta) {
+        checkJoin();
+        return grow(delta);
+    }
+
+    private boolean grow(Elements<E> delta) {
         if (!hasObserver()) {
             return live.addAll(delta);
         }
@@ -169,6 +175,11 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
     @Override
     public String toString() {
         return "GrowOnlySet" + live.now();
+    }
+
+    @JsonCreator
+    private static GrowOnlySet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

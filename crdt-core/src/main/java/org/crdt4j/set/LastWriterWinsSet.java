@@ -2,6 +2,7 @@
 package org.crdt4j.set;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -250,6 +251,11 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
             HybridTimestamp time = in.readTimestamp();
             return new Stamped<>(time, in.readFlag() ? Boolean.TRUE : null);
         }
+    }
+
+    @JsonCreator
+    private static LastWriterWinsSet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

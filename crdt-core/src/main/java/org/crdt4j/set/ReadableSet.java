@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import java.util.Iterator;
 import java.util.Set;
 
 /** The queries that all sets share, state-based or operation-based. */
-public interface ReadableSet<E> {
+public interface ReadableSet<E> extends Iterable<E> {
 
     /** Returns whether an element is in the set. */
     boolean contains(Object element);
@@ -25,4 +26,10 @@ public interface ReadableSet<E> {
      * @return an immutable snapshot
      */
     Set<E> value();
+
+    /** Iterates over {@link #value}, so the set may be changed meanwhile. */
+    @Override
+    default Iterator<E> iterator() {
+        return value().iterator();
+    }
 }

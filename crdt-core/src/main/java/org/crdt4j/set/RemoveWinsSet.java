@@ -2,6 +2,7 @@
 package org.crdt4j.set;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -348,6 +349,11 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         if (size >= 0 && size != counted) {
             throw new IllegalStateException("size is " + size + ", but " + counted + " elements are in");
         }
+    }
+
+    @JsonCreator
+    private static RemoveWinsSet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

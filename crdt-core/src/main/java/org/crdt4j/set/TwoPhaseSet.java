@@ -2,6 +2,7 @@
 package org.crdt4j.set;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.util.Collection;
 import java.util.Collections;
@@ -160,12 +161,17 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     }
 
     private Phases<E> commit(Phases<E> delta) {
-        join(delta);
+        grow(delta);
         return collect(delta);
     }
 
     @Override
     public boolean join(Phases<E> delta) {
+        checkJoin();
+        return grow(delta);
+    }
+
+    private boolean grow(Phases<E> delta) {
         if (!hasObserver() && present.size() == 0 && removed.size() == 0) {
             boolean hasRemovals = removed.addAll(delta.removed);
             return present.addAll(delta.present) || hasRemovals;
@@ -336,6 +342,11 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @JsonCreator
+    private static TwoPhaseSet<?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

@@ -2,6 +2,7 @@
 package org.crdt4j.sketch;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -182,6 +183,11 @@ public final class BloomFilter extends Sketch implements Mergeable<BloomFilter>,
     @Override
     Sketch emptyCopy() {
         return new BloomFilter((BloomShape) shape());
+    }
+
+    @JsonCreator
+    private static BloomFilter fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

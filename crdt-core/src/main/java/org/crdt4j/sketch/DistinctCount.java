@@ -2,6 +2,7 @@
 package org.crdt4j.sketch;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -138,6 +139,11 @@ public final class DistinctCount extends Sketch implements Mergeable<DistinctCou
     @Override
     Sketch emptyCopy() {
         return new DistinctCount((LogLogShape) shape());
+    }
+
+    @JsonCreator
+    private static DistinctCount fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {

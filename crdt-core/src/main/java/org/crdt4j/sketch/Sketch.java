@@ -95,7 +95,7 @@ public abstract sealed class Sketch extends DotlessCrdt<Marks, ValueChange<Long>
 
     private Marks add(ElementHash element) {
         Marks delta = Marks.of(shape, Arrays.stream(shape.marksOf(element)));
-        join(delta);
+        grow(delta);
         return collect(delta);
     }
 
@@ -108,6 +108,11 @@ public abstract sealed class Sketch extends DotlessCrdt<Marks, ValueChange<Long>
      */
     @Override
     public final boolean join(Marks delta) {
+        checkJoin();
+        return grow(delta);
+    }
+
+    private boolean grow(Marks delta) {
         if (!hasObserver()) {
             return live.add(delta);
         }

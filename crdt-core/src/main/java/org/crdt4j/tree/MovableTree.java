@@ -2,6 +2,7 @@
 package org.crdt4j.tree;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -156,6 +158,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * @param id the id of the new node
      * @throws IllegalArgumentException if a node with this id exists or was removed
      */
+    @CheckReturnValue
     public TreeOperation<N, V> addTop(N id) {
         return new Move<>(newId(id), Optional.empty(), Optional.empty());
     }
@@ -166,6 +169,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * @param id the id of the new node
      * @throws IllegalArgumentException if a node with this id exists or was removed
      */
+    @CheckReturnValue
     public TreeOperation<N, V> addTop(N id, V name) {
         return new Move<>(newId(id), Optional.empty(), Optional.of(name));
     }
@@ -177,6 +181,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * @param parent the id of its parent
      * @throws IllegalArgumentException if a node with this id exists or was removed, or if the parent is not in the tree
      */
+    @CheckReturnValue
     public TreeOperation<N, V> add(N id, N parent) {
         return new Move<>(newId(id), Optional.of(get(parent).id), Optional.empty());
     }
@@ -188,6 +193,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * @param parent the id of its parent
      * @throws IllegalArgumentException if a node with this id exists or was removed, or if the parent is not in the tree
      */
+    @CheckReturnValue
     public TreeOperation<N, V> add(N id, N parent, V name) {
         return new Move<>(newId(id), Optional.of(get(parent).id), Optional.of(name));
     }
@@ -209,6 +215,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      *
      * @throws IllegalArgumentException if there never was such a node
      */
+    @CheckReturnValue
     public TreeOperation<N, V> moveToTop(N id) {
         return new Move<>(known(id).id, Optional.empty(), Optional.empty());
     }
@@ -220,6 +227,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * @throws IllegalArgumentException if there never was such a node, if the parent is not in the tree, or if the parent is the node
      * itself or below it
      */
+    @CheckReturnValue
     public TreeOperation<N, V> move(N id, N parent) {
         Node<N, V> node = known(id);
         Node<N, V> target = get(parent);
@@ -241,6 +249,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * @param name its new name
      * @throws IllegalArgumentException if the node is not in the tree
      */
+    @CheckReturnValue
     public TreeOperation<N, V> rename(N id, V name) {
         return new Rename<>(get(id).id, name);
     }
@@ -250,6 +259,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      *
      * @throws IllegalArgumentException if the node is not in the tree
      */
+    @CheckReturnValue
     public TreeOperation<N, V> remove(N id) {
         return new Remove<>(get(id).id);
     }
@@ -422,6 +432,11 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     @Override
     public String toString() {
         return "MovableTree" + value();
+    }
+
+    @JsonCreator
+    private static MovableTree<?, ?> fromJson(Object unused) {
+        throw SerializableObject.refusalOfJson();
     }
 
     private Object writeReplace() {
