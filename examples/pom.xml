@@ -126,6 +126,19 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- For the programs that keep an object in a column. -->
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>7.4.15.Final</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>2.3.232</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For the snippet about metrics. -->
     <dependency>
       <groupId>io.micrometer</groupId>

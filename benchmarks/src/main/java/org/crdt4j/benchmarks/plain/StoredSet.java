@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.crdt4j.benchmarks.pekko.PekkoSetWire;
 import org.crdt4j.benchmarks.subject.Elements;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Column;
 import org.crdt4j.set.AddWinsSet;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -40,7 +40,7 @@ public class StoredSet {
 
     /** The sets, each with its serializer. */
     public enum Contender {
-        /** Our codec, with a named identity as under the lock of a row. */
+        /** The row of our {@link Column}, with its identity and checksum. */
         OURS,
         /** Our set in the application's Kryo, which gives each loaded set a new identity. */
         KRYO,
@@ -64,18 +64,13 @@ public class StoredSet {
     @Setup
     public void fill() {
         List<String> elements = List.of(Elements.base(size));
-        ReplicaId identity = ReplicaId.of(1);
-        AddWinsSet<String> ours = new AddWinsSet<>(identity);
+        AddWinsSet<String> ours = new AddWinsSet<>();
         elements.forEach(ours::add);
         switch (contender) {
             case OURS -> {
-                Codec codec = Codec.standard();
-                column = codec.save(ours);
-                request = bytes -> {
-                    AddWinsSet<String> loaded = codec.load(AddWinsSet.type(), bytes, identity);
-                    loaded.add(ADDED);
-                    return codec.save(loaded);
-                };
+                Column<AddWinsSet<String>> sets = Codec.standard().column(AddWinsSet.type(), "database");
+                column = sets.update(null, set -> elements.forEach(set::add));
+                request = bytes -> sets.update(bytes, set -> set.add(ADDED));
             }
             case KRYO -> useKryo(ours, AddWinsSet::add);
             case FLOOR -> useKryo(new HashSet<>(elements), HashSet::add);

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -15,12 +17,12 @@ import java.util.Queue;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.counter.GrowOnlyCounter;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpReplica;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.testkit.LawViolation;
@@ -49,26 +51,48 @@ final class EmbeddingTest {
         assertEquals(Set.of("tea", "salt"), madrid.value());
     }
 
-    // snippet: embedding-column
-    static final ReplicaId THIS_DATABASE = ReplicaId.of(1);
-
-    byte[] countVisit(byte[] column) { // between SELECT ... FOR UPDATE and UPDATE
-        PnCounter visits = column == null // a new row
-                ? new PnCounter(THIS_DATABASE)
-                : codec.load(PnCounter.type(), column, THIS_DATABASE);
-        visits.increment();
-        return codec.save(visits);
+    @Test
+    void rows_areChangedMergedAndRead() {
+        byte[] row = null;
+        byte[] guestsRow = codec.column(AddWinsSet.type(), "eu-database").update(null, cart -> cart.add("milk"));
+        // snippet: embedding-column
+        var carts = codec.column(AddWinsSet.<String>type(), "eu-database");
+        byte[] next = carts.update(row, cart -> cart.add("tea")); // row may be null
+        byte[] both = carts.merge(next, guestsRow);
+        Set<String> items = carts.read(both).value();
+        // end
+        assertEquals(Set.of("tea", "milk"), items);
     }
-    // end
 
     @Test
-    void column_doesNotGrowWithRequests() {
-        byte[] column = countVisit(null);
-        for (int request = 1; request < 400; request++) {
-            column = countVisit(column);
+    void dto_carriesAnObjectThroughJson() throws IOException {
+        var mapper = new ObjectMapper();
+        var dublin = new AddWinsSet<String>();
+        var madrid = dublin.fork();
+        dublin.add("tea");
+        // snippet: embedding-json
+        record CartDto(String user, byte[] state) {}
+
+        String json = mapper.writeValueAsString(new CartDto("ann", codec.save(dublin)));
+        codec.mergeInto(madrid, mapper.readValue(json, CartDto.class).state());
+        // end
+        assertEquals(dublin, madrid);
+    }
+
+    @Test
+    void plainObjects_areMovedIntoAReplica() {
+        var cart = new AddWinsSet<String>();
+        cart.add("tea");
+        var visits = new PnCounter();
+        visits.decrement(2);
+        try (Replica replica = Replica.builder("dublin").open()) {
+            // snippet: embedding-move
+            replica.set("cart").addAll(cart.value());
+            replica.counter("visits").increment(visits.value());
+            // end
+            assertEquals(Set.of("tea"), replica.set("cart").value());
+            assertEquals(-2, replica.counter("visits").value());
         }
-        assertEquals(400, codec.load(PnCounter.type(), column).value());
-        assertTrue(column.length < 40);
     }
 
     @Test
