@@ -3,6 +3,7 @@ package org.crdt4j.log;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -159,6 +160,7 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>>
      * @param watermark the watermark, from 1970 on, in whole milliseconds
      * @return the first part of {@link #entries}
      */
+    @JsonIgnore // Jackson would take the two forms for conflicting setters
     public List<LogEntry<E>> settled(Instant watermark) {
         return settled(HybridTimestamp.of(watermark));
     }

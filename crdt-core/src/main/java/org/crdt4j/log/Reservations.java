@@ -3,6 +3,7 @@ package org.crdt4j.log;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -230,6 +231,7 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      * @param watermark the watermark, from 1970 on, in whole milliseconds
      * @return the reservations made before it, in order
      */
+    @JsonIgnore // Jackson would take the two forms for conflicting setters
     public List<Reservation> settled(Instant watermark) {
         return settled(HybridTimestamp.of(watermark));
     }

@@ -3,6 +3,7 @@ package org.crdt4j.sketch;
 
 import com.esotericsoftware.kryo.DefaultSerializer;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,6 +63,7 @@ public final class DistinctCount extends Sketch implements Mergeable<DistinctCou
      * @param precision see {@link #type(int)}
      * @throws org.crdt4j.error.IncompatibleTypeException if the library hash4j is missing
      */
+    @JsonIgnore // Jackson would pass the count that it has written
     public DistinctCount(int precision) {
         this(shapeFor(precision));
     }
