@@ -211,9 +211,9 @@ class ObservedRemoveMapTest {
     }
 
     @Test
-    void changesWithinAQuery_areLost() {
+    void changesWithinAQuery_areRefused() {
         dublin.update("k", counter -> counter.increment(5));
-        dublin.read("k", ResettableCounter::increment);
+        assertThrows(IllegalStateException.class, () -> dublin.read("k", ResettableCounter::increment));
         assertEquals(Map.of("k", 5L), dublin.value());
         exchange();
         assertEquals(Map.of("k", 5L), madrid.value());
@@ -226,7 +226,7 @@ class ObservedRemoveMapTest {
             counter.increment(5);
             kept.add(counter);
         });
-        kept.get(0).increment(9);
+        assertThrows(IllegalStateException.class, () -> kept.get(0).increment(9));
         assertEquals(Map.of("k", 5L), dublin.value());
     }
 

@@ -65,6 +65,7 @@ final class EmbeddingTest {
     }
 
     @Test
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     void dto_carriesAnObjectThroughJson() throws IOException {
         var mapper = new ObjectMapper();
         var dublin = new AddWinsSet<String>();
