@@ -480,6 +480,7 @@ public final class Codec {
         private final Map<Class<?>, KnownClass> byClass = new HashMap<>();
         private final Map<Integer, Class<?>> byId = new HashMap<>();
         private final Set<Map.Entry<Integer, List<String>>> ignoredOrders = new HashSet<>();
+        private final Set<Class<?>> replaceable = new HashSet<>();
         private Limits limits = Limits.defaults();
 
         private Builder() {}
@@ -567,12 +568,21 @@ public final class Codec {
             return add(type, id, () -> OwnClass.of(type, id, writer, reader));
         }
 
+        /** Like {@link #register(Class, int)}, but one later registration of the same class with the same number replaces this one. */
+        @InternalApi
+        public Builder registerByDefault(Class<?> type, int id) {
+            register(type, id);
+            replaceable.add(type);
+            return this;
+        }
+
         private Builder add(Class<?> type, int id, Supplier<KnownClass> known) {
             Objects.requireNonNull(type, "type");
             if (id < FIRST_ID) {
                 throw new IllegalArgumentException("ids start at " + FIRST_ID + ": " + id);
             }
-            if (byClass.containsKey(type) || byId.containsKey(id)) {
+            boolean isReplaced = type.equals(byId.get(id)) && replaceable.remove(type);
+            if (!isReplaced && (byClass.containsKey(type) || byId.containsKey(id))) {
                 throw new IllegalArgumentException("registered already: " + type.getName() + " or the id " + id);
             }
             byClass.put(type, known.get());

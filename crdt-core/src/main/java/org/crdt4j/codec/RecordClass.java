@@ -8,12 +8,15 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.codec.Remainders.Remainder;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +29,8 @@ record RecordClass(
         RecordType description,
         List<RecordPlace> places,
         List<RecordPlace> checkedPlaces,
-        @Nullable PlainClass formerly)
+        @Nullable PlainClass formerly,
+        AtomicBoolean hasWarned)
         implements KnownClass {
 
     /* Trailing components that were added later are left out if they have their default value. So a value that an older version can
@@ -46,7 +50,8 @@ record RecordClass(
                 description,
                 places,
                 places.stream().filter(RecordPlace::hasSpecificCollections).toList(),
-                description.isDataClass() ? PlainClass.formerly(type, id, known) : null);
+                description.isDataClass() ? PlainClass.formerly(type, id, known) : null,
+                new AtomicBoolean());
     }
 
     @Override
@@ -101,6 +106,23 @@ record RecordClass(
             bytes.charge(remainder.items());
         }
         bytes.insertVarint(start, count);
+        if (out.isExact() && count > 0 && places.get(count - 1).isAdded()) {
+            warnOfOlderVersions(places.get(count - 1));
+        }
+    }
+
+    private void warnOfOlderVersions(RecordPlace added) {
+        if (!hasWarned.get() && hasWarned.compareAndSet(false, true)) {
+            Logger.named(Codec.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "A value of " + type.getName()
+                                    + " is used as an element of a set, a key or a compared value, and its added"
+                                    + " component '" + added.part().name()
+                                    + "' does not have the default. A version without that component cannot"
+                                    + " read it, and outside documents cannot use the whole object. While such a version may run, write"
+                                    + " only the default, or keep these records as the values of a map");
+        }
     }
 
     @Override

@@ -148,6 +148,12 @@ public final class Spaces implements AutoCloseable {
         return engine.closeListeners.add(listener)::run;
     }
 
+    /** {@return a message for each class that differs from those of the store without a history} It does not wait for the store. */
+    @InternalApi
+    public List<String> undeclaredChanges() {
+        return engine.host.classes().undeclaredChanges();
+    }
+
     /** {@return the figures for metrics and health checks} */
     public SpacesStats stats() {
         return engine.spaces.stats();

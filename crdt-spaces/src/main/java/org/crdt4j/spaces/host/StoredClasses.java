@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import org.crdt4j.codec.ClassConflict;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.UndeclaredChanges;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
@@ -90,6 +91,11 @@ public final class StoredClasses {
     /** Returns the description as it was last read. */
     public ClassLayouts lastKnown() {
         return known.layouts;
+    }
+
+    /** Describes the undeclared differences between the classes of this process and the description as it was last read. */
+    public List<String> undeclaredChanges() {
+        return UndeclaredChanges.between(codec, known.layouts);
     }
 
     /** Notes that another process may have changed the description. */
