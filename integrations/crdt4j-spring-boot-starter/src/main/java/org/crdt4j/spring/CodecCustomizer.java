@@ -8,7 +8,8 @@ import org.crdt4j.codec.Codec;
 public interface CodecCustomizer {
 
     /**
-     * Changes the settings of the codec. The classes of {@code crdt4j.values} are registered already.
+     * Changes the settings of the codec. The classes of {@code crdt4j.values} are registered already. Registering one of them
+     * again with the same number, as with a history, replaces that registration.
      *
      * @param builder the codec before it is built
      */

@@ -7,14 +7,17 @@ import org.crdt4j.net.metrics.MicrometerMetrics;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spring.cache.CacheMeters;
+import org.crdt4j.spring.cache.ReplicatedCacheManager;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
 
-/** The meters of the node and of the spaces in the registries of the application. */
+/** The meters of the node, the spaces and the caches in the registries of the application. */
 @AutoConfiguration(after = CrdtAutoConfiguration.class)
 @ConditionalOnClass(MeterBinder.class)
 class CrdtMetricsAutoConfiguration {
@@ -41,6 +44,16 @@ class CrdtMetricsAutoConfiguration {
     @ConditionalOnBean(SpaceFollowers.class)
     MeterBinder crdt4jFollowerMetrics(SpaceFollowers followers) {
         return new FollowerMeters(followers);
+    }
+
+    @Bean
+    @ConditionalOnBean(CacheConfiguration.class)
+    MeterBinder crdt4jCacheMetrics(CacheManager cacheManager) {
+        return registry -> {
+            if (cacheManager instanceof ReplicatedCacheManager ours) {
+                CacheMeters.bind(ours, registry);
+            }
+        };
     }
 
     /* The classes of editors are optional, so no signature here may name them. */

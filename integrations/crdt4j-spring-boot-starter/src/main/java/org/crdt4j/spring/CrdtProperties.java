@@ -18,7 +18,7 @@ import org.springframework.util.unit.DataSize;
  *
  * @param name Name of the instance in logs, metrics and the history of spaces. Each instance needs its own with TLS. By default spring.application.name.
  * @param values Classes that are stored as values, by number. The numbers start at 100, are the same at all instances, and never change.
- * @param timeToLive How long the objects with a name prefix stay after their last change, by prefix. Write the prefix in brackets, as in time-to-live[cart/]=30d.
+ * @param timeToLive How long the objects with a name prefix stay after their last change, by prefix. An example is time-to-live[cart/]=30d.
  * @param forgetAfter How long the traces of removed data stay, in the replica and in spaces. By default they stay, so that a late change always gets the right result.
  * @param storage Where the replica keeps its data.
  * @param node How the replica is synchronised with others.
@@ -37,6 +37,10 @@ record CrdtProperties(
         @DefaultValue Spaces spaces,
         @DefaultValue Cache cache,
         @DefaultValue Editors editors) {
+
+    Map<String, Duration> timeToLiveIn(Environment environment) {
+        return WrittenKeys.of(environment, "crdt4j.time-to-live", Duration.class, timeToLive);
+    }
 
     String nameIn(Environment environment) {
         return name != null ? name : environment.getProperty("spring.application.name", "crdt4j");
@@ -111,6 +115,7 @@ record CrdtProperties(
      * @param enabled Whether to open spaces in the DataSource. There is then no replica, unless a property of its node or storage is set.
      * @param createSchema Whether to create the tables if they are missing.
      * @param schema The schema of PostgreSQL for the tables of spaces and followers. By default they are found in the search path.
+     * @param poolSize Largest number of connections in the store's own copy of the HikariCP pool. With 0 the store uses the DataSource itself.
      * @param memory Heap for the loaded spaces. By default a quarter of the maximum.
      * @param unloadAfter Time without use after which a space is unloaded.
      * @param lease How long the instance keeps its identity without reaching the database. Choose more than a failover takes.
@@ -128,6 +133,7 @@ record CrdtProperties(
             @DefaultValue("false") boolean enabled,
             @DefaultValue("true") boolean createSchema,
             @Nullable String schema,
+            @DefaultValue("4") int poolSize,
             @Nullable DataSize memory,
             @DefaultValue("5m") Duration unloadAfter,
             @DefaultValue("30s") Duration lease,
@@ -137,7 +143,14 @@ record CrdtProperties(
             @DefaultValue List<String> takeOverExpiry,
             @DefaultValue("false") boolean keepHistory,
             @Nullable Duration keepHistoryFor,
-            @DefaultValue Endpoint endpoint) {}
+            @DefaultValue Endpoint endpoint) {
+
+        Spaces {
+            if (poolSize < 0) {
+                throw new IllegalArgumentException("the size of the pool must not be negative");
+            }
+        }
+    }
 
     /**
      * The WebSocket for clients of spaces.

@@ -2,11 +2,13 @@
 package org.crdt4j.spring;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.crdt4j.jdbc.SpaceFollower;
 import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaStats;
 import org.crdt4j.spaces.Spaces;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 record HealthReport(boolean isUp, Map<String, Object> details) {
 
     private static final long MAX_FOLLOWER_DELAY_SECONDS = 300;
+    private static final int MAX_REASONS = 10;
 
     /** Down only if a restart is the remedy: the storage has failed. Without peers a replica can still be read and changed. */
     static HealthReport of(Replica replica, @Nullable GossipNode node) {
@@ -29,7 +32,16 @@ record HealthReport(boolean isUp, Map<String, Object> details) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("replica", replica.name());
         details.put("objects", stats.objects());
-        details.put("unreadable", replica.unreadable().size());
+        List<Refusal> unreadable = replica.unreadable();
+        details.put("unreadable", unreadable.size());
+        if (!unreadable.isEmpty()) {
+            details.put(
+                    "unreadableReasons",
+                    unreadable.stream()
+                            .limit(MAX_REASONS)
+                            .map(refusal -> String.valueOf(refusal.reason().getMessage()))
+                            .toList());
+        }
         details.put("divergences", stats.divergences());
         details.put(
                 "behind",
@@ -76,6 +88,10 @@ record HealthReport(boolean isUp, Map<String, Object> details) {
         details.put("unconfirmed", stats.unconfirmed());
         details.put("behind", stats.behind());
         details.put("losses", stats.losses());
+        List<String> undeclared = spaces.undeclaredChanges();
+        if (!undeclared.isEmpty()) {
+            details.put("undeclaredChanges", undeclared);
+        }
         return new HealthReport(stats.isStoring() && stats.behind() == 0, details);
     }
 }

@@ -65,7 +65,7 @@ class ReplicaConfiguration {
             ApplicationEventPublisher events,
             ObjectProvider<ReplicaCustomizer> customizers) {
         ReplicaBuilder builder = Replica.builder(properties.nameIn(environment)).codec(codec);
-        properties.timeToLive().forEach(builder::timeToLive);
+        properties.timeToLiveIn(environment).forEach(builder::timeToLive);
         if (properties.forgetAfter() != null) {
             builder.forgetAfter(properties.forgetAfter()).onLateChange(events::publishEvent);
         }

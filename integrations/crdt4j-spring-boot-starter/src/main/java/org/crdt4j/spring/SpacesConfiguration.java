@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import java.lang.System.Logger.Level;
 import javax.sql.DataSource;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.jdbc.JdbcStore;
@@ -23,10 +24,17 @@ import org.springframework.core.env.Environment;
 class SpacesConfiguration {
 
     @Bean
+    @ConditionalOnMissingBean(Store.class)
+    @DependsOnDatabaseInitialization
+    StorePool crdt4jStorePool(DataSource dataSource, CrdtProperties properties) {
+        return StorePool.beside(dataSource, properties.spaces().poolSize());
+    }
+
+    @Bean
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization
-    Store crdt4jStore(DataSource dataSource, CrdtProperties properties) {
-        JdbcStore store = JdbcStore.of(dataSource);
+    Store crdt4jStore(StorePool pool, CrdtProperties properties) {
+        JdbcStore store = JdbcStore.of(pool.source());
         String schema = properties.spaces().schema();
         if (schema != null) {
             store.inSchema(schema);
@@ -56,7 +64,7 @@ class SpacesConfiguration {
                 .lease(settings.lease())
                 .pollEvery(settings.pollEvery())
                 .patience(settings.patience());
-        properties.timeToLive().forEach(builder::timeToLive);
+        properties.timeToLiveIn(environment).forEach(builder::timeToLive);
         settings.takeOverExpiry().forEach(builder::takeOverExpiry);
         if (properties.forgetAfter() != null) {
             builder.forgetAfter(properties.forgetAfter()).replicas(replica -> replica.onLateChange(lateChanges));
@@ -73,6 +81,9 @@ class SpacesConfiguration {
             builder.keepHistory();
         }
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        return builder.open();
+        Spaces spaces = builder.open();
+        spaces.undeclaredChanges()
+                .forEach(change -> System.getLogger("org.crdt4j.spring").log(Level.WARNING, change));
+        return spaces;
     }
 }

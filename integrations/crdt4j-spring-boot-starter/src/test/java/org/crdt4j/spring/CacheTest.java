@@ -124,6 +124,7 @@ final class CacheTest {
         AtomicInteger events = new AtomicInteger();
         Object value = new Object();
         Supplier<Object> database = () -> events.get() == 0 ? value : "again";
+        stock.find("first value, which announces the cache", () -> 1);
         var counting = replica.onChange("crdt4j/", change -> events.addAndGet(change.local() ? 1 : 0));
         assertSame(value, stock.read("tea", database));
         assertNull(stock.find("nothing", () -> null));

@@ -155,7 +155,8 @@ final class SpacesTest {
         Order order = new Order("o-17", "milk", 2);
         new Carts(spaces).add(() -> "ann", order).get(1, TimeUnit.MINUTES);
         try (Spaces other = reader()) {
-            assertEquals(Set.of(order), other.space("user/ann").set("cart").snapshot());
+            assertEquals(
+                    Map.of("o-17", order), other.space("user/ann").map("cart").snapshot());
         }
         assertEquals(
                 "shop-1", spaces.space("user/ann").history().revisions(1).get(0).author());
@@ -205,6 +206,21 @@ final class SpacesTest {
     @Test
     void cache_usesTheDatabaseIfTheNodeIsNotSetUp(@TempDir Path storage) {
         assertCacheUsesTheDatabase("crdt4j.storage.directory=" + storage);
+    }
+
+    @Test
+    void cache_usesTheDatabaseAndANodeThatHasNoSeeds() {
+        try (ConfigurableApplicationContext first = Application.start(
+                EndpointsTest.Database.class,
+                "crdt4j.spaces.enabled=true",
+                "crdt4j.cache.enabled=true",
+                "crdt4j.node.cluster=shop")) {
+            first.getBean(CacheManager.class).getCache("prices").evict("milk");
+            List<String> shared = List.of("crdt4j/cache/prices");
+            assertEquals(
+                    shared, first.getBean(Spaces.class).space("crdt4j/cache").names("", "", 2));
+            assertEquals(shared, first.getBean(Replica.class).names("", "", 2));
+        }
     }
 
     private static void assertCacheUsesTheDatabase(String setting) {

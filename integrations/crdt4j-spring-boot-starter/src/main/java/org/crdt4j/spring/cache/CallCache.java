@@ -3,24 +3,28 @@ package org.crdt4j.spring.cache;
 
 import org.jspecify.annotations.Nullable;
 
-/** A cache for one call of an annotated method. It knows when the call began, also if its result comes on another thread. */
+/** A cache for one call of an annotated method. It knows the time and the transaction of the call, also if its result comes on another thread. */
 final class CallCache extends LocalCache {
 
     private final boolean isLoad;
-    private final long since;
+    private final Caller caller = Caller.current();
 
     CallCache(Entries entries, boolean isLoad) {
         super(entries);
         this.isLoad = isLoad;
-        since = entries.invalidations.now();
+    }
+
+    @Override
+    Caller caller() {
+        return caller;
     }
 
     @Override
     public void put(Object key, @Nullable Object value) {
         if (isLoad) {
-            entries.fill(key, value, since);
+            entries.fill(key, value, caller);
         } else {
-            entries.put(key, value, since);
+            entries.put(key, value, caller.began(), caller);
         }
     }
 }

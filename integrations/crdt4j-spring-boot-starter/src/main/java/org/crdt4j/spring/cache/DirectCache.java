@@ -14,12 +14,18 @@ final class DirectCache extends LocalCache {
     }
 
     @Override
+    Caller caller() {
+        return Caller.current();
+    }
+
+    @Override
     public @Nullable ValueWrapper get(Object key) {
-        ValueWrapper found = entries.find(key);
+        Caller caller = caller();
+        ValueWrapper found = entries.find(key, caller);
         if (found == null) {
             long[] miss = entries.lastMiss.get();
-            miss[0] = KeyGroups.of(key);
-            miss[1] = entries.invalidations.now();
+            miss[0] = entries.groupOf(key);
+            miss[1] = caller.snapshot();
         }
         return found;
     }
@@ -27,11 +33,12 @@ final class DirectCache extends LocalCache {
     @Override
     public void put(Object key, @Nullable Object value) {
         long[] miss = entries.lastMiss.get();
-        long since = entries.invalidations.now();
-        if (miss[0] == KeyGroups.of(key)) {
+        Caller caller = caller();
+        long since = caller.began();
+        if (miss[0] == entries.groupOf(key)) {
             since = miss[1];
             miss[0] = Invalidations.ALL;
         }
-        entries.put(key, value, since);
+        entries.put(key, value, since, caller);
     }
 }

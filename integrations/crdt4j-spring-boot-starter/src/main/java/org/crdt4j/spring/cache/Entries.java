@@ -2,118 +2,228 @@
 package org.crdt4j.spring.cache;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
-/** The values of one cache at this instance. Thread-safe. */
+/** The values of one cache at this instance. Thread-safe: changes take the monitor of the invalidations, and a shared hit takes none. */
 final class Entries {
 
-    private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
-            "org.springframework.transaction.support.TransactionSynchronizationManager",
-            Entries.class.getClassLoader());
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.spring");
 
-    /** A value, and the time before it was computed. */
-    record Entry(@Nullable Object get, int group, long since) implements Cache.ValueWrapper {}
+    /** A value, the time before it was computed, and the start of its time to live, which includes the wait for a commit. */
+    record Entry(@Nullable Object get, int group, long since, long bornNanos) implements Cache.ValueWrapper {
+
+        Entry from(long time) {
+            return new Entry(get, group, time, bornNanos);
+        }
+    }
 
     private record Load(CompletableFuture<@Nullable Object> result, long since) {}
 
     final String name;
-    final Invalidations invalidations;
+    final long maximumSize;
     final com.github.benmanes.caffeine.cache.Cache<Object, Entry> values;
+    final LongAdder hits = new LongAdder();
+    final LongAdder misses = new LongAdder();
+    final LongAdder puts = new LongAdder();
+
+    /** Counts the entries that were dropped for their number or age, or because of another instance. */
+    final LongAdder evictions = new LongAdder();
 
     /** The group and the time of a thread's last miss in a {@link DirectCache}. */
     @SuppressWarnings("ThreadLocalUsage") // one for each cache
     final ThreadLocal<long[]> lastMiss = ThreadLocal.withInitial(() -> new long[] {Invalidations.ALL, 0});
 
+    private final OtherInstances others;
+    private final Invalidations invalidations;
+    private final long lifetimeNanos;
+    private final AtomicBoolean hasWarnedOfKeys = new AtomicBoolean();
+
     /* not in Caffeine, where a load would hold up evictions */
     private final ConcurrentMap<Object, Load> loads = new ConcurrentHashMap<>();
 
-    Entries(String name, Invalidations invalidations, long size, Duration lifetime) {
+    Entries(String name, OtherInstances others, long maximumSize, Duration lifetime) {
         this.name = name;
-        this.invalidations = invalidations;
+        this.others = others;
+        this.maximumSize = maximumSize;
+        invalidations = others.invalidationsOf(name);
+        lifetimeNanos = TimeUnit.NANOSECONDS.convert(lifetime);
         values = Caffeine.newBuilder()
-                .maximumSize(size)
+                .maximumSize(maximumSize)
                 .expireAfterWrite(lifetime)
+                .evictionListener((key, entry, cause) -> evictions.increment())
                 .build();
     }
 
-    @Nullable
-    Entry find(Object key) {
-        Entry entry = values.getIfPresent(key);
-        if (entry == null || invalidations.isValid(entry.group, entry.since)) {
-            return entry;
+    int groupOf(Object key) {
+        return KeyGroups.of(key, this::warnOfKeys);
+    }
+
+    private void warnOfKeys(Class<?> opaque) {
+        if (hasWarnedOfKeys.compareAndSet(false, true)) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "the keys of the cache {0} cannot be grouped by their {1}, so an eviction makes the other instances drop"
+                            + " all entries that differ only in it; use strings, numbers, UUIDs, dates, enums or records of these",
+                    name,
+                    opaque.getTypeName());
         }
-        values.asMap().remove(key, entry);
+    }
+
+    @Nullable
+    Entry find(Object key, Caller caller) {
+        Entry entry = peek(key, caller);
+        (entry == null ? misses : hits).increment();
+        return entry;
+    }
+
+    private @Nullable Entry peek(Object key, Caller caller) {
+        CacheTransaction transaction = caller.transaction();
+        if (transaction != null) {
+            Entry own = transaction.find(this, key);
+            if (own != null && isAlive(own) && invalidations.isKeyValid(key, own.group, own.since)) {
+                return own;
+            } else if (transaction.bypasses(this, key)) {
+                return null;
+            }
+        }
+        Entry entry = values.getIfPresent(key);
+        if (entry == null || (isAlive(entry) && invalidations.isGroupValid(entry.group, entry.since))) {
+            return entry;
+        } else if (values.asMap().remove(key, entry)) {
+            evictions.increment();
+        }
         return null;
     }
 
-    /** Keeps a value that was read, unless its key was invalidated since. Other instances keep theirs. */
-    void fill(Object key, @Nullable Object value, long since) {
-        int group = KeyGroups.of(key);
-        if (invalidations.isValid(group, since)) {
-            values.asMap().merge(key, new Entry(value, group, since), (old, fresh) -> old.since > since ? old : fresh);
+    private boolean isAlive(Entry entry) {
+        return System.nanoTime() - entry.bornNanos < lifetimeNanos;
+    }
+
+    /** Keeps a value that was read: for all callers if it is committed and current, and otherwise for the caller's transaction. */
+    void fill(Object key, @Nullable Object value, Caller caller) {
+        Entry entry = new Entry(value, groupOf(key), caller.snapshot(), System.nanoTime());
+        boolean isShared = !caller.maySeeUncommittedData() && share(key, entry);
+        if (!isShared && caller.transaction() != null) {
+            caller.transaction().keep(this, key, entry.from(caller.began()));
         }
+    }
+
+    /** Keeps an entry for all callers, and returns false instead if its key was invalidated since. Other instances keep theirs. */
+    boolean share(Object key, Entry entry) {
+        others.announce(name);
+        synchronized (invalidations) {
+            if (!invalidations.isKeyValid(key, entry.group, entry.since)) {
+                return false;
+            }
+            values.asMap().merge(key, entry, (old, fresh) -> old.since > fresh.since ? old : fresh);
+        }
+        puts.increment();
+        return true;
     }
 
     /** Keeps a value that was written, and invalidates the key at the other instances. A transaction may roll back, so there it only evicts. */
-    void put(Object key, @Nullable Object value, long since) {
-        if (HAS_TRANSACTIONS && Transactions.isActive()) {
-            evict(key);
+    void put(Object key, @Nullable Object value, long since, Caller caller) {
+        if (caller.transaction() != null) {
+            evict(key, caller);
             return;
         }
-        int group = KeyGroups.of(key);
-        fill(key, value, invalidations.replace(group, since));
-        invalidations.elsewhere(group);
+        int group = groupOf(key);
+        synchronized (invalidations) {
+            boolean isLatest = invalidations.isKeyValid(key, group, since);
+            long time = invalidations.invalidateKey(key, group);
+            if (isLatest) {
+                values.put(key, new Entry(value, group, time, System.nanoTime()));
+                puts.increment();
+            } else {
+                values.invalidate(key);
+            }
+        }
+        invalidateElsewhere(Set.of(group));
     }
 
-    void evict(Object key) {
-        values.invalidate(key);
-        invalidate(KeyGroups.of(key));
-    }
-
-    void clear() {
-        values.invalidateAll();
-        invalidate(Invalidations.ALL);
-    }
-
-    /* Until a transaction has ended, others would load the old value again. */
-    private void invalidate(int group) {
-        invalidations.here(group);
-        if (HAS_TRANSACTIONS && Transactions.isActive()) {
-            Transactions.afterwards(() -> {
-                invalidations.here(group);
-                invalidations.elsewhere(group);
-            });
-        } else {
-            invalidations.elsewhere(group);
+    void evict(Object key, Caller caller) {
+        boolean isDeferred =
+                caller.transaction() != null && caller.transaction().evictAtEnd(this, key);
+        Set<Integer> groups = drop(Set.of(key));
+        if (!isDeferred) {
+            invalidateElsewhere(groups);
         }
     }
 
-    /** Loads a missing value once for all callers. One that comes after an invalidation does not join a load from before it. */
+    void clear(Caller caller) {
+        boolean isDeferred =
+                caller.transaction() != null && caller.transaction().evictAtEnd(this, null);
+        Set<Integer> groups = dropAll();
+        if (!isDeferred) {
+            invalidateElsewhere(groups);
+        }
+    }
+
+    /** Invalidates some keys at this instance, and returns their groups. */
+    Set<Integer> drop(Set<Object> keys) {
+        Set<Integer> groups = new HashSet<>();
+        for (Object key : keys) {
+            int group = groupOf(key);
+            groups.add(group);
+            synchronized (invalidations) {
+                invalidations.invalidateKey(key, group);
+                values.invalidate(key);
+            }
+        }
+        return groups;
+    }
+
+    /** Like {@link #drop}, for all keys. */
+    Set<Integer> dropAll() {
+        values.invalidateAll();
+        invalidations.invalidateGroup(Invalidations.ALL);
+        return Set.of(Invalidations.ALL);
+    }
+
+    void invalidateElsewhere(Set<Integer> groups) {
+        if (!groups.isEmpty()) {
+            others.invalidate(name, groups);
+        }
+    }
+
+    /**
+     * Loads a missing value once for all callers. One that comes after an invalidation does not join a load from before it, and one that
+     * may see uncommitted data loads for itself.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // finish passes the outcome on
-    CompletableFuture<@Nullable Object> load(Object key, Supplier<? extends CompletableFuture<?>> loader) {
-        int group = KeyGroups.of(key);
-        Load mine = new Load(new CompletableFuture<>(), invalidations.now());
-        Load load = Objects.requireNonNull(loads.merge(
-                key, mine, (running, next) -> invalidations.isValid(group, running.since) ? running : next));
+    CompletableFuture<@Nullable Object> load(
+            Object key, Supplier<? extends CompletableFuture<?>> loader, Caller caller) {
+        int group = groupOf(key);
+        Load mine = new Load(new CompletableFuture<>(), caller.snapshot());
+        Load load = caller.maySeeUncommittedData()
+                ? mine
+                : Objects.requireNonNull(loads.merge(
+                        key,
+                        mine,
+                        (running, next) -> invalidations.isKeyValid(key, group, running.since) ? running : next));
         if (load == mine) {
-            start(key, loader).whenComplete((value, failure) -> finish(key, mine, value, failure));
+            start(key, loader, caller).whenComplete((value, failure) -> finish(key, mine, caller, value, failure));
         }
         return load.result.copy();
     }
 
-    private CompletableFuture<?> start(Object key, Supplier<? extends CompletableFuture<?>> loader) {
+    private CompletableFuture<?> start(Object key, Supplier<? extends CompletableFuture<?>> loader, Caller caller) {
         try {
-            Entry meanwhile = find(key);
+            Entry meanwhile = peek(key, caller);
             return meanwhile != null
                     ? CompletableFuture.completedFuture(meanwhile.get)
                     : Objects.requireNonNull(loader.get());
@@ -122,32 +232,15 @@ final class Entries {
         }
     }
 
-    private void finish(Object key, Load load, @Nullable Object value, @Nullable Throwable failure) {
+    private void finish(Object key, Load load, Caller caller, @Nullable Object value, @Nullable Throwable failure) {
         if (failure == null) {
-            fill(key, value, load.since);
+            fill(key, value, caller);
         }
         loads.remove(key, load);
         if (failure == null) {
             load.result.complete(value);
         } else {
             load.result.completeExceptionally(failure);
-        }
-    }
-
-    /** Loaded only if the application has Spring's transactions. */
-    private static final class Transactions {
-
-        static boolean isActive() {
-            return TransactionSynchronizationManager.isSynchronizationActive();
-        }
-
-        static void afterwards(Runnable action) {
-            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                @Override
-                public void afterCompletion(int status) {
-                    action.run();
-                }
-            });
         }
     }
 }

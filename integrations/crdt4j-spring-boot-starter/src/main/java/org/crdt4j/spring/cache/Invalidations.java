@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring.cache;
 
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;
-import org.crdt4j.crdt.MapChange;
-import org.crdt4j.crdt.SetChange;
-import org.crdt4j.map.MultiMap;
-import org.crdt4j.replica.ReplicaObjects;
-import org.crdt4j.replica.ReplicatedObject;
 
 /**
- * When each group of keys of one cache was last invalidated, here or at another instance. Times are those of a local counter. Thread-safe.
- *
- * <p>The shared object has a random token for each group, which an invalidation replaces. So its size is bounded, concurrent invalidations
- * do not hide each other, and an instance that was cut off finds exactly the groups that changed.
+ * When the keys of one cache were last invalidated, in {@link Ticks}. This instance knows the keys that it has invalidated itself, but
+ * only the groups of those of other instances. Thread-safe.
  */
 final class Invalidations {
 
@@ -22,61 +17,49 @@ final class Invalidations {
     /** Stands for all groups. */
     static final int ALL = -1;
 
-    private final ReplicatedObject<MultiMap<Integer, Long>, ?, MapChange<Integer, SetChange<Long>>> shared;
-    private final AtomicLongArray times = new AtomicLongArray(GROUPS);
-    private volatile long now;
+    static final int RECENT_KEYS = 1_024;
 
-    Invalidations(ReplicaObjects objects, String cache) {
-        shared = objects.object("crdt4j/cache/" + cache, MultiMap.<Integer, Long>type());
-        shared.onChange(event -> {
-            if (!event.local()) {
-                event.change().added().keySet().forEach(this::here);
-                event.change().updated().keySet().forEach(this::here);
-                event.change().removed().keySet().forEach(this::here);
-            }
-        });
+    private record OfKey(int group, long time) {}
+
+    private final AtomicLongArray groups = new AtomicLongArray(GROUPS);
+
+    /* Only loads that are under way need these two. The oldest key leaves its time with its group, so the memory is bounded. */
+    private final Map<Object, OfKey> recentKeys = new LinkedHashMap<>();
+    private final long[] earlierKeys = new long[GROUPS];
+
+    /** Returns whether a group as a whole was not invalidated after a time. It takes no lock. */
+    boolean isGroupValid(int group, long since) {
+        return groups.get(group) <= since;
     }
 
-    long now() {
-        return now;
+    /** Returns whether neither a key nor its group can have been invalidated after a time. */
+    synchronized boolean isKeyValid(Object key, int group, long since) {
+        OfKey recent = recentKeys.get(key);
+        return isGroupValid(group, since) && (recent != null ? recent.time : earlierKeys[group]) <= since;
     }
 
-    /** Returns whether a group was not invalidated after a time. */
-    boolean isValid(int group, long since) {
-        return times.get(group) <= since;
-    }
-
-    /** Invalidates a group at this instance. */
-    synchronized void here(int group) {
-        long time = now + 1;
+    synchronized void invalidateGroup(int group) {
+        long time = Ticks.next();
         if (group >= 0 && group < GROUPS) {
-            times.set(group, time);
+            groups.set(group, time);
         } else {
             for (int each = 0; each < GROUPS; each++) {
-                times.set(each, time);
+                groups.set(each, time);
             }
         }
-        now = time;
     }
 
-    /**
-     * Invalidates a group at this instance for a new value.
-     *
-     * @param since when the work on the value began
-     * @return the time for the value; one that is no longer valid, if another invalidation came meanwhile
-     */
-    synchronized long replace(int group, long since) {
-        boolean isLatest = isValid(group, since);
-        here(group);
-        return isLatest ? now : since;
-    }
-
-    /** Invalidates a group at all other instances. */
-    void elsewhere(int group) {
-        long token = ThreadLocalRandom.current().nextLong();
-        shared.update(tokens -> {
-            tokens.removeAll(group);
-            tokens.put(group, token);
-        });
+    /** Invalidates the running loads of a key, and returns the time of that. The caller removes its entry. */
+    synchronized long invalidateKey(Object key, int group) {
+        long time = Ticks.next();
+        recentKeys.remove(key);
+        recentKeys.put(key, new OfKey(group, time));
+        if (recentKeys.size() > RECENT_KEYS) {
+            Iterator<OfKey> byAge = recentKeys.values().iterator();
+            OfKey oldest = byAge.next();
+            earlierKeys[oldest.group] = oldest.time;
+            byAge.remove();
+        }
+        return time;
     }
 }

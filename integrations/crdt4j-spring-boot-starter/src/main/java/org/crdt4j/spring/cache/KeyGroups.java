@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.util.ClassUtils;
@@ -67,11 +68,12 @@ final class KeyGroups {
 
     private KeyGroups() {}
 
-    static int of(Object key) {
-        return (hash(key, DEPTH) * 0x9e3779b9) >>> Integer.numberOfLeadingZeros(Invalidations.GROUPS - 1);
+    /** Returns the group of a key, and reports the class of each part that counts as a constant. */
+    static int of(Object key, Consumer<Class<?>> opaque) {
+        return (hash(key, DEPTH, opaque) * 0x9e3779b9) >>> Integer.numberOfLeadingZeros(Invalidations.GROUPS - 1);
     }
 
-    private static int hash(@Nullable Object key, int depth) {
+    private static int hash(@Nullable Object key, int depth, Consumer<Class<?>> opaque) {
         if (key == null || depth == 0) {
             return OPAQUE;
         } else if (PLAIN.contains(key.getClass())) {
@@ -81,24 +83,30 @@ final class KeyGroups {
         } else if (key instanceof Enum<?> constant) {
             return constant.name().hashCode();
         } else if (key instanceof Optional<?> optional) {
-            return hash(optional.orElse(null), depth - 1);
+            return hash(optional.orElse(null), depth - 1, opaque);
         } else if (key instanceof List<?> list) {
-            return inOrder(list, depth);
+            return inOrder(list, depth, opaque);
         } else if (key instanceof Set<?> set) {
-            return set.stream().mapToInt(element -> hash(element, depth - 1)).sum();
+            return set.stream()
+                    .mapToInt(element -> hash(element, depth - 1, opaque))
+                    .sum();
         }
         List<@Nullable Object> parts = new ArrayList<>();
         for (Field field : PARTS.get(key.getClass())) {
             Object part = ReflectionUtils.getField(field, key);
             parts.add(key instanceof SimpleKey && part instanceof Object[] arguments ? Arrays.asList(arguments) : part);
         }
-        return parts.isEmpty() ? OPAQUE : inOrder(parts, depth);
+        if (parts.isEmpty()) {
+            opaque.accept(key.getClass());
+            return OPAQUE;
+        }
+        return inOrder(parts, depth, opaque);
     }
 
-    private static int inOrder(List<?> parts, int depth) {
+    private static int inOrder(List<?> parts, int depth, Consumer<Class<?>> opaque) {
         int hash = 1;
         for (Object part : parts) {
-            hash = 31 * hash + hash(part, depth - 1);
+            hash = 31 * hash + hash(part, depth - 1, opaque);
         }
         return hash;
     }

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
-/** Spring's view of the entries. Subclasses differ in what they know about a {@code put}. */
+/** Spring's view of the entries. Subclasses differ in what they know about their caller and a {@code put}. */
 abstract sealed class LocalCache implements Cache permits DirectCache, CallCache {
 
     final Entries entries;
@@ -16,6 +16,8 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
     LocalCache(Entries entries) {
         this.entries = entries;
     }
+
+    abstract Caller caller();
 
     @Override
     public final String getName() {
@@ -29,7 +31,7 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
 
     @Override
     public @Nullable ValueWrapper get(Object key) {
-        return entries.find(key);
+        return entries.find(key, caller());
     }
 
     @Override
@@ -47,12 +49,13 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
     @Override
     @SuppressWarnings("unchecked")
     public final <T> @Nullable T get(Object key, Callable<T> loader) {
-        ValueWrapper found = entries.find(key);
+        Caller caller = caller();
+        ValueWrapper found = entries.find(key, caller);
         if (found != null) {
             return (T) found.get();
         }
         try {
-            return (T) entries.load(key, () -> call(loader)).join();
+            return (T) entries.load(key, () -> call(loader), caller).join();
         } catch (CompletionException failure) {
             if (failure.getCause() instanceof Error error) {
                 throw error;
@@ -78,19 +81,20 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
     @Override
     @SuppressWarnings("unchecked")
     public final <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-        ValueWrapper found = entries.find(key);
+        Caller caller = caller();
+        ValueWrapper found = entries.find(key, caller);
         CompletableFuture<?> value =
-                found != null ? CompletableFuture.completedFuture(found.get()) : entries.load(key, loader);
+                found != null ? CompletableFuture.completedFuture(found.get()) : entries.load(key, loader, caller);
         return (CompletableFuture<T>) value;
     }
 
     @Override
     public final @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         synchronized (entries) {
-            long since = entries.invalidations.now();
-            ValueWrapper found = entries.find(key);
+            Caller caller = caller();
+            ValueWrapper found = entries.find(key, caller);
             if (found == null) {
-                entries.fill(key, value, since);
+                entries.fill(key, value, caller);
             }
             return found;
         }
@@ -98,11 +102,11 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
 
     @Override
     public final void evict(Object key) {
-        entries.evict(key);
+        entries.evict(key, caller());
     }
 
     @Override
     public final void clear() {
-        entries.clear();
+        entries.clear(caller());
     }
 }

@@ -8,7 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.crdt4j.annotation.InternalApi;
@@ -26,20 +29,27 @@ import org.springframework.cache.interceptor.SimpleCacheResolver;
 public final class ReplicatedCacheManager implements CacheManager {
 
     private final Map<String, Entries> caches = new ConcurrentHashMap<>();
-    private final ReplicaObjects objects;
+    private final List<Consumer<Entries>> observers = new CopyOnWriteArrayList<>();
+    private final OtherInstances others;
     private final ToLongFunction<String> sizes;
     private final Function<String, Duration> lifetimes;
 
     /**
      * Creates the manager.
      *
-     * @param objects carries the invalidations
+     * @param objects the replica or space that carries the invalidations
      * @param sizes the largest number of entries, by the name of a cache
      * @param lifetimes how long an entry is kept, by the name of a cache
      */
     public ReplicatedCacheManager(
             ReplicaObjects objects, ToLongFunction<String> sizes, Function<String, Duration> lifetimes) {
-        this.objects = objects;
+        this(List.of(objects), sizes, lifetimes);
+    }
+
+    /** Creates a manager that sends each invalidation through all of some replicas and spaces. */
+    public ReplicatedCacheManager(
+            List<ReplicaObjects> carriers, ToLongFunction<String> sizes, Function<String, Duration> lifetimes) {
+        others = new OtherInstances(carriers);
         this.sizes = sizes;
         this.lifetimes = lifetimes;
     }
@@ -49,9 +59,23 @@ public final class ReplicatedCacheManager implements CacheManager {
         return new DirectCache(entries(name));
     }
 
+    /** Includes the caches of the other instances, so that clearing each name clears all caches. */
     @Override
     public Collection<String> getCacheNames() {
-        return Collections.unmodifiableSet(caches.keySet());
+        Set<String> names = new TreeSet<>(caches.keySet());
+        names.addAll(others.cacheNames());
+        return Collections.unmodifiableSet(names);
+    }
+
+    /** Runs a check once on another thread, when this instance first has something to tell the others. */
+    public void atFirstEviction(Runnable check) {
+        others.atFirstInvalidation(check);
+    }
+
+    /** Gives an observer each cache of this instance, now or when it is created. It may get a cache twice. */
+    void observe(Consumer<Entries> observer) {
+        observers.add(observer);
+        caches.values().forEach(observer);
     }
 
     /** Lets the annotations tell the caches when a call began and what it is for, unless the application resolves caches in its own way. */
@@ -76,14 +100,12 @@ public final class ReplicatedCacheManager implements CacheManager {
 
     private Entries entries(String name) {
         Entries known = caches.get(name);
-        return known != null
-                ? known
-                : caches.computeIfAbsent(
-                        name,
-                        absent -> new Entries(
-                                name,
-                                new Invalidations(objects, name),
-                                sizes.applyAsLong(name),
-                                lifetimes.apply(name)));
+        if (known != null) {
+            return known;
+        }
+        Entries created = caches.computeIfAbsent(
+                name, absent -> new Entries(name, others, sizes.applyAsLong(name), lifetimes.apply(name)));
+        observers.forEach(observer -> observer.accept(created));
+        return created;
     }
 }

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.crdt4j.replica.Replica;
@@ -51,8 +54,16 @@ final class EntriesTest {
         }
     }
 
+    private static int groupOf(Object key) {
+        return KeyGroups.of(key, opaque -> {});
+    }
+
+    private static ReplicatedCacheManager manager(Replica replica) {
+        return new ReplicatedCacheManager(replica, name -> 100, name -> Duration.ofHours(1));
+    }
+
     private static Cache cache(Replica replica) {
-        return new ReplicatedCacheManager(replica, name -> 100, name -> Duration.ofHours(1)).getCache("prices");
+        return manager(replica).getCache("prices");
     }
 
     private void exchange() {
@@ -93,12 +104,10 @@ final class EntriesTest {
         assertEquals(
                 List.of(3021, 2170, 3230, 560),
                 Stream.of("milk", DayOfWeek.MONDAY, new SimpleKey("ann", 7L), new Page(DayOfWeek.MONDAY, List.of(1L)))
-                        .map(KeyGroups::of)
+                        .map(EntriesTest::groupOf)
                         .toList());
-        assertNotEquals(KeyGroups.of(new SimpleKey("ann", 7L)), KeyGroups.of(new SimpleKey("ann", 8L)));
-        assertNotEquals(
-                KeyGroups.of(new Page(DayOfWeek.MONDAY, List.of())),
-                KeyGroups.of(new Page(DayOfWeek.SUNDAY, List.of())));
+        assertNotEquals(groupOf(new SimpleKey("ann", 7L)), groupOf(new SimpleKey("ann", 8L)));
+        assertNotEquals(groupOf(new Page(DayOfWeek.MONDAY, List.of())), groupOf(new Page(DayOfWeek.SUNDAY, List.of())));
     }
 
     @Test
@@ -160,6 +169,65 @@ final class EntriesTest {
         exchange();
         assertNull(here.get("milk"));
         assertNull(there.get("milk"));
+    }
+
+    @Test
+    void putAndEviction_spareTheOtherKeysOfTheirGroupHere() {
+        assertEquals(groupOf("Aa"), groupOf("BB"));
+        here.get("Aa", () -> {
+            here.put("BB", 2);
+            return 1;
+        });
+        here.put("BB", 3);
+        here.evict("BB");
+        assertEquals(1, here.get("Aa", Integer.class));
+    }
+
+    @Test
+    void load_isDroppedHoweverManyEvictionsFollowThatOfItsKey() {
+        here.get("milk", () -> {
+            here.evict("milk");
+            IntStream.range(0, Invalidations.RECENT_KEYS).forEach(here::evict);
+            return "stale";
+        });
+        assertNull(here.get("milk"));
+    }
+
+    @Test
+    void names_includeTheCachesThatOnlyOtherInstancesUse() {
+        manager(madrid).getCache("read").get("milk", () -> 1);
+        manager(madrid).getCache("written").put("milk", 1);
+        exchange();
+        assertEquals(Set.of("read", "written"), manager(dublin).getCacheNames());
+    }
+
+    @Test
+    void meters_countAnInvalidatedEntryAsAMiss() {
+        ReplicatedCacheManager manager = manager(dublin);
+        MeterRegistry registry = new SimpleMeterRegistry();
+        CacheMeters.bind(manager, registry);
+        Cache later = manager.getCache("prices");
+        later.get("milk", () -> 1);
+        later.get("milk", () -> 1);
+        there.evict("milk");
+        exchange();
+        later.get("milk", () -> 2);
+        assertEquals(
+                1,
+                registry.get("cache.gets")
+                        .tags("cache", "prices", "result", "hit")
+                        .functionCounter()
+                        .count());
+        assertEquals(
+                2,
+                registry.get("cache.gets")
+                        .tags("result", "miss")
+                        .functionCounter()
+                        .count());
+        assertEquals(2, registry.get("cache.puts").functionCounter().count());
+        assertEquals(1, registry.get("cache.evictions").functionCounter().count());
+        assertEquals(1, registry.get("cache.size").gauge().value());
+        assertEquals(2, later.get("milk", Integer.class));
     }
 
     @Test

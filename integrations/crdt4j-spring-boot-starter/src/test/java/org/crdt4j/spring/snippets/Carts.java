@@ -22,7 +22,7 @@ public class Carts {
     @PostMapping("/cart")
     public CompletableFuture<Void> add(Principal user, @RequestBody Order order) {
         Space space = spaces.space("user/" + user.getName());
-        return space.confirm(() -> space.set("cart").add(order)); // answers when it is stored
+        return space.confirm(() -> space.map("cart").put(order.id(), order)); // answers when it is stored
     }
     // end
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring.snippets;
 
-import java.util.Set;
+import java.util.Collection;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicatedSet;
+import org.crdt4j.replica.ReplicatedMap;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -15,10 +15,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public class OrderApplication {
 
-    private final ReplicatedSet<Order> orders;
+    private final ReplicatedMap<String, Order> orders;
 
     public OrderApplication(Replica replica) {
-        orders = replica.set("orders");
+        orders = replica.map("orders");
     }
 
     public static void main(String[] arguments) {
@@ -27,11 +27,11 @@ public class OrderApplication {
 
     @PostMapping("/orders")
     public void add(@RequestBody Order order) {
-        orders.add(order);
+        orders.put(order.id(), order);
     }
 
     @GetMapping("/orders")
-    public Set<Order> orders() {
-        return orders.snapshot();
+    public Collection<Order> orders() {
+        return orders.snapshot().values();
     }
 }

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A small pool with all settings of the application's HikariCP pool. It asks that pool for the credentials of each new connection, since
+ * they may be replaced, or be tokens that a subclass computes. It is loaded only if the application has HikariCP.
+ */
+final class HikariCopy extends HikariDataSource {
+
+    private final HikariDataSource original;
+    private volatile @Nullable String lastUser;
+
+    private HikariCopy(HikariDataSource original, int size) {
+        this.original = original;
+        lastUser = original.getUsername();
+        original.copyStateTo(this);
+        setPoolName(Objects.requireNonNullElse(original.getPoolName(), "HikariPool") + "-crdt4j");
+        setMaximumPoolSize(size);
+        setMinimumIdle(1);
+        setLeakDetectionThreshold(0); // the store keeps one connection to listen
+    }
+
+    /** Returns a copy that has connected once. */
+    static HikariCopy open(DataSource original, int size) throws SQLException {
+        HikariCopy copy = new HikariCopy((HikariDataSource) original, size);
+        try {
+            copy.getConnection().close();
+            return copy;
+        } catch (SQLException | RuntimeException failure) {
+            copy.close();
+            throw failure;
+        }
+    }
+
+    /** Returns whether a second pool would see another database, or bring SQLITE_BUSY to an application that avoids it by one connection. */
+    static boolean needsSqliteForItself(DataSource original) {
+        HikariDataSource pool = (HikariDataSource) original;
+        String url = Objects.requireNonNullElse(pool.getJdbcUrl(), "");
+        return url.startsWith("jdbc:sqlite:")
+                && (pool.getMaximumPoolSize() == 1 || url.contains(":memory:") || url.contains("mode=memory"));
+    }
+
+    /** A user that was replaced is about to lose its privileges, so its connections are replaced too. */
+    @Override
+    public Connection getConnection() throws SQLException {
+        String user = original.getUsername();
+        if (!Objects.equals(user, lastUser) && isRunning()) {
+            getHikariPoolMXBean().softEvictConnections();
+            lastUser = user;
+        }
+        return super.getConnection();
+    }
+
+    @Override
+    public Credentials getCredentials() {
+        return original.getCredentials();
+    }
+
+    @Override
+    public String getUsername() {
+        return original.getUsername();
+    }
+
+    @Override
+    public String getPassword() {
+        return original.getPassword();
+    }
+}

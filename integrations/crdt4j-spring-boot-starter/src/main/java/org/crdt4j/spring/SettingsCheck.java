@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.crdt4j.spaces.Spaces;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** Finds the properties that do not have the effect which they suggest. The warnings show no values, since these may be secrets. */
+final class SettingsCheck {
+
+    /** The name of a property, or of a variable of the environment, as it was written. */
+    private record Written(String text, boolean isVariable) {
+
+        boolean is(String property) {
+            return isVariable
+                    ? variablesOf(property).anyMatch(text::equalsIgnoreCase)
+                    : ConfigurationPropertyName.of(property).equals(ConfigurationPropertyName.adapt(text, '.'));
+        }
+
+        boolean isBelow(String property) {
+            return isVariable
+                    ? variablesOf(property + ".").anyMatch(text.toLowerCase(Locale.ROOT)::startsWith)
+                    : ConfigurationPropertyName.of(property).isAncestorOf(ConfigurationPropertyName.adapt(text, '.'));
+        }
+
+        private static Stream<String> variablesOf(String property) {
+            return Stream.of("", "_", "-")
+                    .map(dash -> property.replace("-", dash).replace('.', '_'));
+        }
+    }
+
+    private final List<Written> written = new ArrayList<>();
+    private final Set<String> warnings = new TreeSet<>();
+
+    private SettingsCheck(Environment environment) {
+        for (EnumerablePropertySource<?> source : WrittenKeys.sourcesOf(environment)) {
+            for (String text : source.getPropertyNames()) {
+                Written name =
+                        new Written(text, source instanceof SystemEnvironmentPropertySource && !text.contains("."));
+                if ((name.isBelow("crdt4j") || name.isBelow("spring.cache")) && !"".equals(source.getProperty(text))) {
+                    written.add(name);
+                }
+            }
+        }
+    }
+
+    static Set<String> warnings(Environment environment, ListableBeanFactory beans) {
+        SettingsCheck check = new SettingsCheck(environment);
+        check.warn(
+                name -> name.isBelow("crdt4j") && !isKnown(name, "crdt4j", CrdtProperties.class),
+                "is unknown and has no effect; check its spelling");
+        check.warn(
+                name -> name.isVariable && name.isBelow("crdt4j.time-to-live") && name.text.matches("\\w+"),
+                "has a prefix without a slash, so it deletes all objects whose names begin with these letters;"
+                        + " for a prefix such as cart/, use a file or SPRING_APPLICATION_JSON");
+        if (has(beans, CacheConfiguration.class)) {
+            check.warn(
+                    name -> name.isBelow("spring.cache")
+                            && !name.is("spring.cache.cache-names")
+                            && !name.isBelow("spring.cache.cache-names"),
+                    "is ignored by the cache of crdt4j; use crdt4j.cache.enabled, .time-to-live and .maximum-size");
+        } else if (!isOff(environment, "crdt4j.cache.enabled")) {
+            check.warn(
+                    name -> name.isBelow("crdt4j.cache"),
+                    "has no effect; it needs crdt4j.cache.enabled=true, and no CacheManager bean of the application");
+        }
+        if (!has(beans, Spaces.class) && !isOff(environment, "crdt4j.spaces.enabled")) {
+            check.warn(name -> name.isBelow("crdt4j.spaces"), "has no effect without crdt4j.spaces.enabled=true");
+        }
+        if (!beans.containsBeanDefinition("crdt4jCodec")) {
+            check.warn(
+                    name -> name.isBelow("crdt4j.values"),
+                    "has no effect, since the application has its own Codec bean");
+        }
+        if (!beans.containsBeanDefinition("crdt4jReplica")) {
+            check.warn(
+                    name -> name.isBelow("crdt4j.storage"), "gives no storage to the application's own Replica bean");
+        }
+        return check.warnings;
+    }
+
+    private void warn(Predicate<Written> concerned, String problem) {
+        written.stream().filter(concerned).forEach(name -> warnings.add("the property " + name.text + " " + problem));
+    }
+
+    private static boolean isKnown(Written name, String property, Class<?> type) {
+        if (!type.isRecord()) {
+            return name.is(property) || ((type == Map.class || type == List.class) && name.isBelow(property));
+        }
+        return Arrays.stream(type.getRecordComponents())
+                .anyMatch(part -> isKnown(
+                        name, property + "." + DataObjectPropertyName.toDashedForm(part.getName()), part.getType()));
+    }
+
+    private static boolean isOff(Environment environment, String property) {
+        return "false".equalsIgnoreCase(environment.getProperty(property));
+    }
+
+    private static boolean has(ListableBeanFactory beans, Class<?> type) {
+        return beans.getBeanNamesForType(type, true, false).length > 0;
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring.cache;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+
+/**
+ * What a cache knows about the code that calls it. The times are {@link Ticks}.
+ *
+ * @param began when the call began
+ * @param snapshot the earliest time at which the caller may have read the data that it sees. A transaction and a persistence context
+ *     answer with what they have read earlier
+ * @param transaction that of the caller, if it has one
+ */
+record Caller(long began, long snapshot, @Nullable CacheTransaction transaction) {
+
+    private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
+            "org.springframework.transaction.support.TransactionSynchronizationManager", Caller.class.getClassLoader());
+
+    static Caller current() {
+        long now = Ticks.now();
+        return HAS_TRANSACTIONS ? SpringTransactions.callerAt(now) : new Caller(now, now, null);
+    }
+
+    boolean maySeeUncommittedData() {
+        return transaction != null && transaction.mayHaveWritten();
+    }
+}
