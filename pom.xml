@@ -727,6 +727,7 @@
                 <excludeArtifact>crdt4j-processes</excludeArtifact>
                 <excludeArtifact>crdt4j-released</excludeArtifact>
                 <excludeArtifact>crdt4j-spring-boot-3</excludeArtifact>
+                <excludeArtifact>crdt4j-spring-jpa</excludeArtifact>
                 <excludeArtifact>crdt4j-stress</excludeArtifact>
                 <excludeArtifact>crdt4j-jobs</excludeArtifact>
                 <excludeArtifact>crdt4j-spark</excludeArtifact>
@@ -763,6 +764,7 @@
       <id>full</id>
       <modules>
         <module>checks/spring-boot-3</module>
+        <module>checks/spring-jpa</module>
       </modules>
       <properties>
         <crdt4j.scale>1</crdt4j.scale>
@@ -843,6 +845,7 @@
       <id>thorough</id>
       <modules>
         <module>checks/spring-boot-3</module>
+        <module>checks/spring-jpa</module>
         <module>checks/stress</module>
       </modules>
       <properties>

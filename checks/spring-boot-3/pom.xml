@@ -18,6 +18,7 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <!-- Those of Spring Boot, though the parent manages others. -->
     <micrometer.version>1.15.12</micrometer.version>
+    <hikari.version>6.3.3</hikari.version>
     <jackson.version>2.21.4</jackson.version>
   </properties>
 
@@ -88,6 +89,16 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-data-jpa</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -110,6 +121,8 @@
               <sources>
                 <source>../../integrations/crdt4j-spring-boot-starter/src/test-support/java</source>
                 <source>../../integrations/crdt4j-spring-boot-starter/src/test/java</source>
+                <source>../../integrations/crdt-jdbc/src/test-support/java</source>
+                <source>../spring-jpa/src/test/java</source>
               </sources>
             </configuration>
           </execution>
