@@ -147,6 +147,11 @@ public record ClassLayouts(List<ClassLayout> all) {
         return conflicts;
     }
 
+    /** {@return a message for each class of a codec that differs from these stored layouts without a history that explains it} */
+    public List<String> undeclaredChangesIn(Codec codec) {
+        return UndeclaredChanges.between(codec, this);
+    }
+
     private Map<Signature, Set<Integer>> idsBySignature() {
         return all.stream()
                 .collect(

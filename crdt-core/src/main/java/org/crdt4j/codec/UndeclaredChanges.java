@@ -3,17 +3,15 @@ package org.crdt4j.codec;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.PrintableText;
 
 /** Finds the classes that differ from the description of stored data without a history that explains it. These are no {@link ClassConflict}. */
-@InternalApi
-public final class UndeclaredChanges {
+final class UndeclaredChanges {
 
     private UndeclaredChanges() {}
 
     /** {@return a message with the remedy for each such difference} A stored record with further components may be of a later version. */
-    public static List<String> between(Codec codec, ClassLayouts stored) {
+    static List<String> between(Codec codec, ClassLayouts stored) {
         List<String> changes = new ArrayList<>();
         for (ClassLayout there : stored.all()) {
             for (KnownClass here : codec.classes().registered()) {

@@ -8,7 +8,6 @@ import java.util.function.UnaryOperator;
 import org.crdt4j.codec.ClassConflict;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Codec;
-import org.crdt4j.codec.UndeclaredChanges;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
@@ -95,7 +94,7 @@ public final class StoredClasses {
 
     /** Describes the undeclared differences between the classes of this process and the description as it was last read. */
     public List<String> undeclaredChanges() {
-        return UndeclaredChanges.between(codec, known.layouts);
+        return known.layouts.undeclaredChangesIn(codec);
     }
 
     /** Notes that another process may have changed the description. */
