@@ -279,6 +279,12 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         return amount == 0 ? Rights.none() : commit(state().join(Rights.given(unused, replica, total)));
     }
 
+    /** {@return whether a replica has any rights, as far as they are known here} */
+    @InternalApi
+    public boolean hasRights(ReplicaId owner) {
+        return Reclaims.usable(state(), owner).signum() > 0;
+    }
+
     private static void checkAmount(long amount) {
         if (amount < 0) {
             throw new IllegalArgumentException("the amount must not be negative: " + amount);

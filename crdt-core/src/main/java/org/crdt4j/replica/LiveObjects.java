@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,20 +11,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.ForeignClasses;
+import org.crdt4j.counter.BoundedCounter;
+import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.PlainValues;
 import org.crdt4j.internal.CloseListeners;
+import org.crdt4j.replica.identity.MemberIdentities;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.rights.RightsRequests;
+import org.crdt4j.replica.rights.RightsSearch;
 import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -53,6 +60,7 @@ final class LiveObjects implements ObjectAccess {
     private final Listeners listeners;
     private final ObjectLookup lookup;
     private final RightsRequests rights;
+    private final Supplier<MemberIdentities> members;
     private final Upkeep upkeep;
     final CloseListeners closeListeners = new CloseListeners();
 
@@ -68,6 +76,7 @@ final class LiveObjects implements ObjectAccess {
             Listeners listeners,
             ObjectLookup lookup,
             RightsRequests rights,
+            Supplier<MemberIdentities> members,
             Upkeep upkeep) {
         this.objects = objects;
         this.visibility = visibility;
@@ -77,6 +86,7 @@ final class LiveObjects implements ObjectAccess {
         this.listeners = listeners;
         this.lookup = lookup;
         this.rights = rights;
+        this.members = members;
         this.upkeep = upkeep;
     }
 
@@ -231,7 +241,9 @@ final class LiveObjects implements ObjectAccess {
             Draft made = lookup.begin();
             transaction = made;
             try {
-                updates.update(made, draft -> changes.accept(new Transaction(draft, replicaLock.lock, lookup, names)));
+                updates.update(
+                        made,
+                        draft -> changes.accept(new Transaction(draft, replicaLock.lock, lookup, names, members)));
             } finally {
                 transaction = null;
                 if (made.hasNewTypes()) {
@@ -404,15 +416,38 @@ final class LiveObjects implements ObjectAccess {
 
     @Override
     public boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
-        RightsRequests.Search search = new RightsRequests.Search(counter, amount, timeout);
+        RightsSearch search = new RightsSearch(counter, amount, timeout);
         while (!search.isOver()) {
             askForRights(search);
         }
         return search.hasSucceeded();
     }
 
-    /** Asks once for the rights that are missing, and waits for up to a second. */
-    void askForRights(RightsRequests.Search search) throws InterruptedException {
-        rights.round(search);
+    @Override
+    public RightsSearch take(
+            ReplicatedObject<BoundedCounter, Rights, ValueChange<BigInteger>> counter, long amount, Duration timeout)
+            throws InterruptedException {
+        RightsSearch search = new RightsSearch(counter.name(), amount, timeout);
+        while (!search.isOver()) {
+            askAndTake(search, counter, amount);
+        }
+        return search;
+    }
+
+    /** Asks for the rights that are missing, and waits for up to a second. */
+    void askForRights(RightsSearch search) throws InterruptedException {
+        rights.round(search, () -> {});
+    }
+
+    /** Like {@link #askForRights}, and subtracts the amount before another thread can use the rights. */
+    void askAndTake(
+            RightsSearch search, ReplicatedObject<BoundedCounter, Rights, ValueChange<BigInteger>> counter, long amount)
+            throws InterruptedException {
+        rights.round(search, () -> update(counter, crdt -> crdt.decrement(amount)));
+    }
+
+    @Override
+    public MemberIdentities members() {
+        return members.get();
     }
 }

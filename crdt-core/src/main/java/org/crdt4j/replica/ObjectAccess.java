@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.counter.BoundedCounter;
+import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.document.Document;
+import org.crdt4j.replica.identity.MemberIdentities;
+import org.crdt4j.replica.rights.RightsSearch;
 import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Mutator;
@@ -71,7 +77,23 @@ interface ObjectAccess {
 
     /** Waits for rights of a bounded counter; not possible in a transaction. */
     default boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
-        throw new IllegalStateException(
-                "within an update nothing can be waited for: call requestRights before update(tx -> ...)");
+        throw cannotWait("requestRights");
+    }
+
+    /** Waits for rights of a bounded counter and uses them, and returns the search that has ended; not possible in a transaction. */
+    default RightsSearch take(
+            ReplicatedObject<BoundedCounter, Rights, ValueChange<BigInteger>> counter, long amount, Duration timeout)
+            throws InterruptedException {
+        throw cannotWait("take");
+    }
+
+    private static IllegalStateException cannotWait(String method) {
+        return new IllegalStateException(
+                "within an update nothing can be waited for: call " + method + " before update(tx -> ...)");
+    }
+
+    /** Returns the translation between the IDs of members and the identities that they use. */
+    default MemberIdentities members() {
+        return MemberIdentities.NONE;
     }
 }

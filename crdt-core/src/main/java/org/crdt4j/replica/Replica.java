@@ -167,15 +167,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         Retention retention = new Retention(state, time, builder.retention);
         retirement = new RetirementCoordinator(
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
-        RightsRequests rights = new RightsRequests(
-                state.identity(),
-                state.objects(),
-                state.received(),
-                replicaLock,
-                updates,
-                time,
-                retirement.handover()::lend);
         automation = newAutomation(builder);
+        succession = new Succession(retirement, automation);
+        RightsRequests rights =
+                new RightsRequests(state, replicaLock, updates, time, retirement.handover()::lend, succession::hasData);
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
         ForgetAfter forgetting = builder.forgetting();
         long notesKeptMillis = forgetting == null ? Long.MAX_VALUE : forgetting.millis();
@@ -217,9 +212,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 listeners,
                 lookup,
                 rights,
+                succession::members,
                 ofWrites);
-
-        succession = new Succession(retirement, automation);
 
         restore(builder.storage);
         expiry.opened(builder.maxSkew);
@@ -829,14 +823,16 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * <p>If the replica returns, nothing is lost either. It is refused under its old identity
      * ({@link org.crdt4j.error.StaleReplicaException}), takes a new one with the next answer, and continues with all its data.
      *
-     * @param gone the replica; nothing happens if it is not in the version
+     * @param gone the replica, or its ID as a member of the cluster; nothing happens if it has made no change
      * @throws IllegalArgumentException if it is this replica
      */
     public void retire(ReplicaId gone) {
         Objects.requireNonNull(gone, "gone");
         replicaLock.changing(() -> {
-            retirement.retire(gone);
-            automation.compactor().absent(gone);
+            for (ReplicaId identity : succession.members().endedWith(gone)) {
+                retirement.retire(identity);
+                automation.compactor().absent(identity);
+            }
             return objects.finishUpdate();
         });
     }
@@ -850,14 +846,16 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * used them by then, or the gone replica turns out to have, every replica logs a warning and shows it in {@link
      * ReplicatedBoundedCounter#overdrafts}.
      *
-     * @param gone the replica, a key of {@link ReplicatedBoundedCounter#rights}
+     * @param gone a key of {@link ReplicatedBoundedCounter#rights}, or the ID of a member of the cluster, which stands for all identities that
+     *     the member had. A member whose identity a running successor uses has no rights
      * @return the number of rights for each counter in which it had any
      * @throws IllegalArgumentException if it is this replica
      */
     public Map<String, BigInteger> reclaimRights(ReplicaId gone) {
         Objects.requireNonNull(gone, "gone");
         return replicaLock.changing(() -> {
-            Map<String, BigInteger> taken = reclaiming.reclaim(gone);
+            Map<String, BigInteger> taken =
+                    reclaiming.reclaim(succession.members().endedWith(gone));
             objects.finishUpdate();
             return taken;
         });

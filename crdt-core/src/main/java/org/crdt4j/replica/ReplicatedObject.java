@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -98,8 +97,8 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         return access.onClose(listener);
     }
 
-    boolean requestRights(long amount, Duration timeout) throws InterruptedException {
-        return access.requestRights(name, amount, timeout);
+    ObjectAccess access() {
+        return access;
     }
 
     /** Changes the object, and returns the result of the mutator. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +14,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.counter.BoundedCounter;
+import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.parts.ObjectSource;
-import org.crdt4j.replica.rights.RightsRequests;
+import org.crdt4j.replica.rights.RightsSearch;
 import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.write.Admission;
@@ -122,6 +126,12 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
      * @param amount the rights that are wanted here
      */
     protected void beforeAskingForRights(String counter, long amount) {}
+
+    /** Like {@link #beforeAskingForRights}, for a sale that lacks rights. Those that this process has may be set aside for other threads. */
+    @InternalApi
+    protected void beforeTaking(String counter, long amount) {
+        beforeAskingForRights(counter, amount);
+    }
 
     /** Called at the start of each request for rights, so that a client can refuse it. */
     @InternalApi
@@ -371,6 +381,11 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         }
     }
 
+    /* One round of a search for rights. */
+    private interface Round {
+        void run(LiveObjects objects) throws InterruptedException;
+    }
+
     private final class Access implements ObjectAccess {
 
         @Override
@@ -436,29 +451,54 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             return listen(new Listeners.Interest(object, type), first, listener);
         }
 
-        /* each round uses the replica that has the counter then */
         @Override
         public boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
             checkChangeable();
             checkMayRequestRights();
-            RightsRequests.Search search = new RightsRequests.Search(counter, amount, timeout);
+            RightsSearch search = new RightsSearch(counter, amount, timeout);
             while (!search.isOver()) {
-                if (timeout.compareTo(Duration.ZERO) > 0) {
+                if (search.hasTime()) {
                     beforeAskingForRights(counter, amount);
                 }
-                Optional<InterruptedException> interruption = use(counter, replica -> {
-                    try {
-                        replica.objects.askForRights(search);
-                        return Optional.empty();
-                    } catch (InterruptedException interrupted) {
-                        return Optional.of(interrupted);
-                    }
-                });
-                if (interruption.isPresent()) {
-                    throw interruption.get();
-                }
+                run(counter, objects -> objects.askForRights(search));
             }
             return search.hasSucceeded();
+        }
+
+        @Override
+        public RightsSearch take(
+                ReplicatedObject<BoundedCounter, Rights, ValueChange<BigInteger>> counter,
+                long amount,
+                Duration timeout)
+                throws InterruptedException {
+            checkChangeable();
+            checkMayRequestRights();
+            String name = counter.name();
+            RightsSearch local = RightsSearch.withoutRequests(name, amount);
+            run(name, objects -> objects.askAndTake(local, counter, amount));
+            RightsSearch search = local.hasSucceeded() ? local : new RightsSearch(name, amount, timeout);
+            while (!search.isOver()) {
+                if (search.hasTime()) {
+                    beforeTaking(name, amount);
+                }
+                run(name, objects -> objects.askAndTake(search, counter, amount));
+            }
+            return search;
+        }
+
+        /* each round uses the replica that has the counter then */
+        private void run(String counter, Round round) throws InterruptedException {
+            Optional<InterruptedException> interruption = use(counter, replica -> {
+                try {
+                    round.run(of(replica, BoundedCounter.type()));
+                    return Optional.empty();
+                } catch (InterruptedException interrupted) {
+                    return Optional.of(interrupted);
+                }
+            });
+            if (interruption.isPresent()) {
+                throw interruption.get();
+            }
         }
 
         @Override

@@ -2,12 +2,16 @@
 package org.crdt4j.replica;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.compaction.Automation;
 import org.crdt4j.replica.identity.Handover;
+import org.crdt4j.replica.identity.MemberIdentities;
 import org.crdt4j.replica.identity.RetirementCoordinator;
 
 /**
@@ -30,6 +34,7 @@ public final class Succession {
     private final Handover handover;
     private final Automation automation;
     private volatile BooleanSupplier hasData = () -> true;
+    private volatile Supplier<Map<ReplicaId, Boolean>> members = Collections::emptyMap;
 
     Succession(RetirementCoordinator retirement, Automation automation) {
         this.automation = automation;
@@ -48,6 +53,39 @@ public final class Succession {
     public Subscription hasDataWhen(BooleanSupplier node) {
         hasData = Objects.requireNonNull(node, "node");
         return () -> hasData = () -> true;
+    }
+
+    /** Lets a node list its members, each with whether it runs, until the subscription is closed. */
+    @InternalApi
+    public Subscription membersFrom(Supplier<Map<ReplicaId, Boolean>> node) {
+        members = Objects.requireNonNull(node, "node");
+        return () -> members = Collections::emptyMap;
+    }
+
+    MemberIdentities members() {
+        return handover.among(members.get());
+    }
+
+    /** {@return the member that uses or keeps an identity, or did so when it ended} */
+    @InternalApi
+    public ReplicaId holderOf(ReplicaId identity) {
+        return members().holderOf(identity);
+    }
+
+    /** {@return whether a member makes its changes under an identity} */
+    @InternalApi
+    public boolean isUsedBy(ReplicaId identity, ReplicaId member) {
+        return members().receiverFor(member).equals(identity);
+    }
+
+    /**
+     * Takes the identities that this replica keeps out of the versions, if they have been unused for a time. That time begins with the first
+     * call at any replica that keeps them. Their rights stay within reach.
+     */
+    @InternalApi
+    public void retireUnused(Duration patience) {
+        retirement.retireUnused(
+                patience.toMillis(), dropped -> automation.compactor().ended(dropped));
     }
 
     /** {@return whether the replica has no storage, so that its identity ends with its process} */

@@ -4,9 +4,11 @@ package org.crdt4j.replica;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.identity.MemberIdentities;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Draft;
@@ -32,14 +34,17 @@ public final class Transaction implements ReplicaObjects {
     private final Object lock;
     private final ObjectLookup lookup;
     private final Consumer<String> names;
+    private final Supplier<MemberIdentities> members;
     private final Access access = new Access();
 
     /** Creates a transaction that passes on the name of each object that it uses. */
-    Transaction(Draft draft, Object lock, ObjectLookup lookup, Consumer<String> names) {
+    Transaction(
+            Draft draft, Object lock, ObjectLookup lookup, Consumer<String> names, Supplier<MemberIdentities> members) {
         this.draft = draft;
         this.lock = lock;
         this.lookup = lookup;
         this.names = names;
+        this.members = members;
     }
 
     @Override
@@ -55,6 +60,11 @@ public final class Transaction implements ReplicaObjects {
     }
 
     private final class Access implements ObjectAccess {
+
+        @Override
+        public MemberIdentities members() {
+            return members.get();
+        }
 
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R read(

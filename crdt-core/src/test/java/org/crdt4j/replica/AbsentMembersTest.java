@@ -135,7 +135,7 @@ class AbsentMembersTest {
         assertTrue(eu.version().get(ReplicaId.of(3)) > 0);
         eu.succession().retireAbsent(ReplicaId.of(4));
         assertEquals(List.of(eu.id()), eu.version().origins());
-        assertEquals(Set.of(), turns(eu));
+        assertEquals(Set.of("HOLDER " + ReplicaId.of(3) + " " + ReplicaId.of(4) + " 0"), turns(eu));
     }
 
     @Test

@@ -394,6 +394,13 @@ public final class Space extends RoutedObjects {
         engine.rights.call(name, counter, amount);
     }
 
+    @InternalApi
+    @Override
+    protected void beforeTaking(String counter, long amount) {
+        Caller.checkOutside("take");
+        engine.rights.callAll(name, counter, amount);
+    }
+
     void moveListeners(Replica before, Replica after) {
         replaced(before, after);
     }

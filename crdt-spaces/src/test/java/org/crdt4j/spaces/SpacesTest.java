@@ -16,14 +16,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.error.CorruptDataException;
@@ -36,6 +42,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
 import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.TakeResult;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.junit.jupiter.api.AfterEach;
@@ -469,6 +476,30 @@ final class SpacesTest {
         assertEquals(1, successor.boundedCounter("stock").value());
         assertEquals(0, successor.boundedCounter("stock").ownRights().intValue());
         assertEquals(3, processes.store.identities().size());
+    }
+
+    @Test
+    void salesOfManyThreads_getTheStockOfRunningAndEndedProcesses() throws Exception {
+        Space running = processes.start().space("shop");
+        Running ending = processes.start();
+        var stock = processes.start().space("shop").boundedCounter("stock");
+        assertEquals(TakeResult.SOLD_OUT, stock.take(1, LONG));
+        stored(running, () -> running.boundedCounter("stock").increment(20));
+        ending.space("shop").boundedCounter("stock").increment(30);
+        ending.spaces().close();
+
+        ExecutorService threads = Executors.newFixedThreadPool(8);
+        try {
+            List<TakeResult> results = new ArrayList<>();
+            for (Future<TakeResult> sale :
+                    threads.invokeAll(Collections.<Callable<TakeResult>>nCopies(60, () -> stock.take(1, LONG)))) {
+                results.add(sale.get());
+            }
+            assertEquals(50, Collections.frequency(results, TakeResult.TAKEN));
+            assertEquals(10, Collections.frequency(results, TakeResult.SOLD_OUT));
+        } finally {
+            threads.shutdownNow();
+        }
     }
 
     @Test

@@ -161,6 +161,11 @@ public final class Compactor {
         tracker.end(peer, Member.Presence.ABSENT, now());
     }
 
+    /** Records that no replica will use an identity again, and that all its events are here. */
+    public void ended(ReplicaId identity) {
+        tracker.end(identity, Member.Presence.ENDED, now());
+    }
+
     /** Records that the storage is a copy of that of another identity, and how to retire that if it stays silent. */
     public void copiedFrom(ReplicaId before, Consumer<ReplicaId> retirement) {
         original = new Original(before, retirement);

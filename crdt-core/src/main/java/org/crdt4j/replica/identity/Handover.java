@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.identity;
 
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,6 +68,7 @@ public final class Handover implements Upkeep {
     private final boolean takesPart;
     private final InternalSet<Turn> handedOver;
     private @Nullable HandoverNotes notes;
+    private @Nullable FormerRights formerRights;
 
     /* identities that this replica has never used, and no other will */
     private List<ReplicaId> unused = Collections.emptyList();
@@ -213,7 +214,7 @@ public final class Handover implements Upkeep {
     private boolean onlyKeepsRights() {
         ReplicaId own = state.id();
         return own.equals(inherited)
-                && hasRights(own)
+                && withRights().contains(own)
                 && state.objects().all().stream()
                         .filter(entry -> entry.type().equals(BoundedCounter.type()))
                         .allMatch(entry -> entry.clock().vector().get(own) <= inheritedAt);
@@ -356,6 +357,9 @@ public final class Handover implements Upkeep {
     public void afterMessage() {
         takeOver();
         claimAgain();
+        if (formerRights != null && name != null) {
+            formerRights.collect(name);
+        }
         if (!newcomers.isEmpty() && state.identity().lastEvent() > 0) {
             newcomers
                     .entrySet()
@@ -422,15 +426,24 @@ public final class Handover implements Upkeep {
         List<Turn> ended = turns.stream()
                 .filter(turn -> lastOwner(turn, turns).equals(member) && !turn.identity.equals(state.id()))
                 .toList();
+        Set<ReplicaId> withRights = ended.isEmpty() ? Set.of() : withRights();
         /* if the member was only cut off, it can still pass on the unused identities that have rights */
         List<Turn> useless = ended.stream()
-                .filter(turn -> !turn.waits() || !hasRights(turn.identity))
+                .filter(turn -> !turn.waits() || !withRights.contains(turn.identity))
                 .toList();
         if (!useless.isEmpty()) {
-            update(set -> useless.forEach(turn -> {
-                set.remove(turn.toText());
-                notes().abandon(set, turn.identity);
-            }));
+            update(set -> {
+                notes().keepHolders(set, withRights);
+                for (Turn turn : ended) {
+                    if (useless.contains(turn)) {
+                        set.remove(turn.toText());
+                        notes().abandon(set, turn.identity);
+                    }
+                    if (withRights.contains(turn.identity)) {
+                        notes().held(set, turn.identity, member);
+                    }
+                }
+            });
         }
         return Stream.concat(Stream.of(member), ended.stream().map(Turn::identity))
                 .toList();
@@ -451,12 +464,71 @@ public final class Handover implements Upkeep {
         return owner;
     }
 
-    private boolean hasRights(ReplicaId identity) {
-        return state.objects().all().stream()
+    /** Returns the identities that have rights in any bounded counter. Visits all objects. */
+    Set<ReplicaId> withRights() {
+        Set<ReplicaId> owners = new HashSet<>();
+        state.objects().all().stream()
                 .filter(entry -> entry.type().equals(BoundedCounter.type()))
-                .map(entry -> entry.as(BoundedCounter.type()).hold(BoundedCounter::rights))
-                .anyMatch(
-                        rights -> rights.getOrDefault(identity, BigInteger.ZERO).signum() > 0);
+                .flatMap(entry -> entry.as(BoundedCounter.type()).hold(BoundedCounter::rights).entrySet().stream())
+                .filter(rights -> rights.getValue().signum() > 0)
+                .forEach(rights -> owners.add(rights.getKey()));
+        return owners;
+    }
+
+    /** Returns the unused identities that this replica may give away. Guarded by the replica's lock. */
+    List<ReplicaId> kept() {
+        List<Turn> turns = handedOver.elements();
+        return turns.stream()
+                .filter(turn -> turn.waits() && isFree(turn, turns))
+                .map(Turn::identity)
+                .toList();
+    }
+
+    /** Removes some of the {@link #kept} identities, so that no replica gets them. Guarded by the replica's lock. */
+    void drop(List<ReplicaId> identities) {
+        List<Turn> turns = handedOver.elements();
+        if (!identities.isEmpty()) {
+            update(set -> {
+                putDown(set, turns); // others may belong to this replica only through these
+                turns.stream()
+                        .filter(turn -> identities.contains(turn.identity))
+                        .forEach(turn -> {
+                            set.remove(putDown(turn).toText());
+                            notes().drop(set, turn.identity);
+                        });
+            });
+        }
+    }
+
+    /**
+     * Returns which member has which identities now.
+     *
+     * @param members the members that the node lists, each with whether it runs
+     */
+    public MemberIdentities among(Map<ReplicaId, Boolean> members) {
+        synchronized (replicaLock.lock) {
+            List<Turn> turns = handedOver.elements();
+            Map<ReplicaId, ReplicaId> owners = notes().holders();
+            Map<ReplicaId, ReplicaId> adopted = new HashMap<>(notes().users());
+            for (Turn turn : turns) {
+                ReplicaId owner = lastOwner(turn, turns);
+                /* The path of the owners ends early if it led through an element that was abandoned. */
+                if (members.containsKey(owner)
+                        || !owners.containsKey(turn.identity)
+                        || !state.received().isGone(turn.identity)) {
+                    owners.put(turn.identity, owner);
+                }
+                if (!turn.waits() && state.received().max(turn.owner) == 0) {
+                    adopted.putIfAbsent(turn.owner, turn.identity);
+                }
+            }
+            List<ReplicaId> origins = state.received().version().origins();
+            List<ReplicaId> renewed =
+                    origins.stream().filter(origin -> origin.incarnation() > 0).toList();
+            Set<ReplicaId> retired = new HashSet<>(
+                    origins.stream().filter(state.received()::isRetired).toList());
+            return new MemberIdentities(state.id(), members, owners, adopted, renewed, retired);
+        }
     }
 
     /* records this replica as the owner of identities that it only holds through the identity of another owner */
@@ -502,6 +574,9 @@ public final class Handover implements Upkeep {
             state.identity().beginLife(turn.lives);
             livesBefore = turn.lives;
             inherited = turn.identity;
+            if (formerRights == null) {
+                formerRights = new FormerRights(state.objects(), updates);
+            }
             inheritedAt = state.identity().lastEvent();
             if (turn.waits()) {
                 update(set -> putDown(set, turns));

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.store.InternalSet;
@@ -29,7 +30,9 @@ final class HandoverNotes {
         /** The replica has used the identity as its user of that number, and has left. */
         USER,
         /** The replica was the last to pass the identity on to a newcomer. */
-        GIVER
+        GIVER,
+        /** The replica used or kept the identity when it disappeared, and the identity had rights. Releases up to 0.6.0 ignore this kind. */
+        HOLDER
     }
 
     private record Note(Kind kind, ReplicaId identity, ReplicaId replica, long number) {
@@ -110,6 +113,34 @@ final class HandoverNotes {
     void abandon(AddWinsSet<String> set, ReplicaId identity) {
         of(Kind.USER, identity).forEach(note -> set.remove(note.toText()));
         of(Kind.GIVER, identity).forEach(note -> set.remove(note.toText()));
+    }
+
+    /** Removes all notes about an identity that no replica will use again. */
+    void drop(AddWinsSet<String> set, ReplicaId identity) {
+        notes.elements().stream()
+                .filter(note -> note.identity.equals(identity))
+                .forEach(note -> set.remove(note.toText()));
+    }
+
+    /** Records which member has disappeared with an identity that has rights, so that an operator can reclaim them by its ID. */
+    void held(AddWinsSet<String> set, ReplicaId identity, ReplicaId member) {
+        add(set, new Note(Kind.HOLDER, identity, member, 0), older -> true);
+    }
+
+    /** Removes the notes of {@link #held}, except for some identities. */
+    void keepHolders(AddWinsSet<String> set, Set<ReplicaId> identities) {
+        notes.elements().stream()
+                .filter(note -> note.kind == Kind.HOLDER && !identities.contains(note.identity))
+                .forEach(note -> set.remove(note.toText()));
+    }
+
+    /** Returns a new map of the identities of {@link #held} to their members. */
+    Map<ReplicaId, ReplicaId> holders() {
+        Map<ReplicaId, ReplicaId> holders = new HashMap<>();
+        notes.elements().stream()
+                .filter(note -> note.kind == Kind.HOLDER)
+                .forEach(note -> holders.put(note.identity, note.replica));
+        return holders;
     }
 
     private void add(AddWinsSet<String> set, Note note, Predicate<Note> isReplaced) {

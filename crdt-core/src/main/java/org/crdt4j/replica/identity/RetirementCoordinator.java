@@ -203,6 +203,22 @@ public final class RetirementCoordinator implements Upkeep {
         });
     }
 
+    /**
+     * Provisionally retires the identities that this replica keeps and that have been unused for a time. Thread-safe.
+     *
+     * @param dropped gets those under the lock that no replica will use again
+     */
+    public void retireUnused(long millis, Consumer<ReplicaId> dropped) {
+        replicaLock.changing(
+                () -> {
+                    new UnusedIdentities(state, updates, handover)
+                            .review(time.millis(), millis, identity -> write(identity, true))
+                            .forEach(dropped);
+                    return true;
+                },
+                true);
+    }
+
     /** Provisionally retires the identity of the storage that this one is a copy of. */
     public void retireOriginal(ReplicaId original) {
         if (isInVersion(original)) {

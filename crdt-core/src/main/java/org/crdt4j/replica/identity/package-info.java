@@ -8,6 +8,7 @@
  *   <li>{@code RetirementCoordinator} retires other replicas: finally for an operator, provisionally for a node. It gives this one a new identity if it was retired, or if another
  *       replica has its identity. The table of retirements is in {@code store}, since versions are shortened by it.
  *   <li>{@code Handover} passes the identity of a replica without storage to a successor, for the public {@code Succession}.
+ *       {@code UnusedIdentities} retires those that find no successor, and {@code MemberIdentities} says which member has which.
  *   <li>{@code ForkGuard} sees each message first. It compares the message's stamp with the {@code Openings} in {@code store}, and so finds
  *       a replica that has made other events under numbers that peers know, as after a restored backup. If these are its own
  *       {@code UnconfirmedEvents}, {@code Renaming} moves them to a new identity. Any other fork is refused.

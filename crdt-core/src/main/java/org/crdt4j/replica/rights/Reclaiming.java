@@ -48,11 +48,11 @@ public final class Reclaiming implements Upkeep {
         });
     }
 
-    /** Gives this replica the rights of another one and of its earlier incarnations; returns the number for each counter. Visits all objects. */
-    public Map<String, BigInteger> reclaim(ReplicaId gone) {
+    /** Gives this replica the rights of some identities and of their earlier incarnations; returns the number for each counter. Visits all objects. */
+    public Map<String, BigInteger> reclaim(Set<ReplicaId> gone) {
         if (isUpTo(identity.id(), gone)) {
             throw new IllegalArgumentException(
-                    "a replica cannot reclaim its own rights: name one that is gone, not " + gone);
+                    "a replica cannot reclaim its own rights: name one that is gone, not " + identity.id());
         }
         Map<String, BigInteger> taken = new TreeMap<>();
         for (ObjectEntry<?, ?, ?> entry : countersIn(objects)) {
@@ -87,8 +87,8 @@ public final class Reclaiming implements Upkeep {
                 .toList();
     }
 
-    private static boolean isUpTo(ReplicaId replica, ReplicaId last) {
-        return replica.id() == last.id() && replica.incarnation() <= last.incarnation();
+    private static boolean isUpTo(ReplicaId replica, Set<ReplicaId> gone) {
+        return gone.stream().anyMatch(last -> replica.id() == last.id() && replica.incarnation() <= last.incarnation());
     }
 
     @Override

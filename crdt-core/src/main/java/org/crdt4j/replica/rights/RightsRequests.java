@@ -3,36 +3,31 @@ package org.crdt4j.replica.rights;
 
 import java.math.BigInteger;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.crdt4j.causality.HybridClock;
+import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.replica.store.InternalSet;
-import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ObjectStore;
-import org.crdt4j.replica.store.Received;
+import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 import org.crdt4j.set.AddWinsSet;
-import org.jspecify.annotations.Nullable;
 
 /** Requests rights of bounded counters from other replicas, and transfers rights on request. */
 public final class RightsRequests implements Upkeep {
@@ -53,195 +48,283 @@ public final class RightsRequests implements Upkeep {
         boolean lend(ReplicaId identity, Runnable taking);
     }
 
-    private static final long LONGEST_ROUND_NANOS = 1_000_000_000;
-    private static final int MIN_ROUNDS = 4;
+    /* A search during one round. */
+    private static final class Waiter {
+        final RightsSearch search;
+        final List<Request> requests = new ArrayList<>();
+        final Semaphore wakeUps = new Semaphore(0);
+        long nanosLeft;
+        boolean isQueued;
 
-    private final LocalIdentity identity;
-    private final ObjectStore objects;
-    private final Received received;
+        Waiter(RightsSearch search) {
+            this.search = search;
+            nanosLeft = search.nextRound();
+        }
+    }
+
+    private final ReplicaState state;
     private final ReplicaLock replicaLock;
     private final Updates updates;
     private final Clock time;
     private final Keeper keeper;
+    private final BooleanSupplier hasData;
     private final InternalSet<Request> open;
-    private List<Waiter> waiting = Collections.emptyList();
 
-    /* the identity that last answered all requests, and the clock of the set then */
-    private @Nullable ReplicaId readAs;
-    private VersionVector readAt = VersionVector.empty();
+    /* the waiters of each counter, in the order of their arrival */
+    private Map<String, List<Waiter>> waiting = Collections.emptyMap();
 
+    /* the owners that have left a request unanswered, each with its last change of the set of requests at that time */
+    private Map<ReplicaId, Long> silent = Collections.emptyMap();
+
+    /** Creates the feature. No counter is sold out while {@code hasData} is false, since its stock may still arrive. */
     public RightsRequests(
-            LocalIdentity identity,
-            ObjectStore objects,
-            Received received,
+            ReplicaState state,
             ReplicaLock replicaLock,
             Updates updates,
             Clock time,
-            Keeper keeper) {
-        this.identity = identity;
-        this.objects = objects;
-        this.received = received;
+            Keeper keeper,
+            BooleanSupplier hasData) {
+        this.state = state;
         this.replicaLock = replicaLock;
         this.updates = updates;
         this.time = time;
         this.keeper = keeper;
-        this.open = new InternalSet<>(objects, OBJECT, Request::parse);
+        this.hasData = hasData;
+        this.open = new InternalSet<>(state.objects(), OBJECT, Request::parse);
     }
 
-    private record Waiter(String counter, BigInteger amount, List<Request> requests, CountDownLatch enough) {}
-
-    /* until: the deadline for an answer, in milliseconds by the taker's clock */
-    private record Request(ReplicaId giver, ReplicaId taker, long amount, long until, String counter) {
-
-        String toText() {
-            return giver + " " + taker + " " + amount + " " + until + " " + counter;
-        }
-
-        static Optional<Request> parse(String text) {
-            String[] parts = text.split(" ", 5);
-            if (parts.length < 5) {
-                return Optional.empty();
-            }
-            ReplicaId giver = InternalSet.replica(parts[0]);
-            ReplicaId taker = InternalSet.replica(parts[1]);
-            long amount = Long.parseLong(parts[2]);
-            Request request = new Request(giver, taker, amount, Long.parseLong(parts[3]), parts[4]);
-            return amount > 0 && !giver.equals(taker) ? Optional.of(request) : Optional.empty();
-        }
-    }
-
-    /** A request of the application, which takes rounds until it has the rights or its time is up. Used by one thread. */
-    public static final class Search {
-        private final String counter;
-        private final BigInteger amount;
-        private final long round;
-        private final Set<ReplicaId> silent = new HashSet<>();
-        private long left;
-        private boolean isOver;
-        private boolean hasSucceeded;
-
-        public Search(String counter, long amount, Duration timeout) {
-            this.counter = counter;
-            this.amount = BigInteger.valueOf(amount);
-            left = TimeUnit.NANOSECONDS.convert(timeout);
-            round = Math.max(1, Math.min(LONGEST_ROUND_NANOS, left / MIN_ROUNDS));
-        }
-
-        public boolean isOver() {
-            return isOver;
-        }
-
-        public boolean hasSucceeded() {
-            return hasSucceeded;
-        }
-    }
+    // --- asking
 
     /**
-     * Requests the missing rights once, and waits for the answers. Must be called without the lock. If the replica is closed meanwhile, the
+     * Requests the missing rights, and waits for up to a second. Must be called without the lock. If the replica is closed meanwhile, the
      * search can continue at the one that takes its place.
+     *
+     * @param use runs under the lock as soon as this replica has the rights
      */
-    public void round(Search search) throws InterruptedException {
-        long patience = Math.min(search.round, search.left);
-        Waiter waiter = replicaLock
-                .changing(() -> ask(search.counter, search.amount, patience, search.silent))
-                .orElse(null);
-        if (waiter != null) {
-            boolean enough;
-            try {
-                enough = waiter.enough.await(patience, TimeUnit.NANOSECONDS);
-            } finally {
-                withdrawIfOpen(waiter, search.silent);
+    public void round(RightsSearch search, Runnable use) throws InterruptedException {
+        Waiter waiter = new Waiter(search);
+        long before = state.settings().monotonicNanos();
+        try {
+            boolean waits = replicaLock.changing(() -> step(waiter, use));
+            while (waits) {
+                boolean isWoken = waiter.wakeUps.tryAcquire(waiter.nanosLeft, TimeUnit.NANOSECONDS);
+                long now = state.settings().monotonicNanos();
+                long spent =
+                        Math.max(now - before, isWoken ? 0 : waiter.nanosLeft); // the ticker of a test may stand still
+                before = now;
+                search.spend(spent);
+                waiter.nanosLeft -= spent;
+                waits = ifOpen(search, () -> step(waiter, use));
             }
-            search.left -= patience;
-            if (!replicaLock.isOpen() || (!enough && search.left > 0)) {
-                return;
+        } finally {
+            if (waiter.isQueued) {
+                ifOpen(search, () -> leave(waiter));
             }
         }
-        search.isOver = true;
-        search.hasSucceeded = replicaLock.reading(() -> own(search.counter).compareTo(search.amount) >= 0);
     }
 
-    private void withdrawIfOpen(Waiter waiter, Set<ReplicaId> silent) {
+    private boolean ifOpen(RightsSearch search, Supplier<Boolean> change) {
         try {
-            replicaLock.changing(() -> withdraw(waiter, silent));
+            return replicaLock.changing(change);
         } catch (IllegalStateException failure) {
-            if (replicaLock.isOpen()) {
+            if (replicaLock.isOpen() || search.isOver()) {
                 throw failure;
             }
+            return false;
         }
     }
 
-    /* Returns no waiter if this replica has enough rights, or if all replicas together have too few. */
-    private Optional<Waiter> ask(String counter, BigInteger amount, long nanos, Set<ReplicaId> silent) {
-        for (ReplicaId owner : rights(counter).keySet()) {
-            if (own(counter).compareTo(amount) < 0) {
+    /* Returns whether the round continues. */
+    private boolean step(Waiter waiter, Runnable use) {
+        RightsSearch search = waiter.search;
+        waiter.wakeUps.drainPermits();
+        List<Waiter> queue = queueOf(search.counter);
+        List<Waiter> earlier = waiter.isQueued ? queue.subList(0, queue.indexOf(waiter)) : queue;
+        if ((earlier.isEmpty() || !search.hasTime()) && own(search.counter).compareTo(search.amount) >= 0) {
+            return succeed(waiter, use);
+        }
+        Allotment allotment = allotment(search.counter);
+        earlier.forEach(other -> allotment.next(other.search.amount));
+        Allotment.Share share = allotment.next(search.amount);
+        if (share.isComplete()) {
+            return succeed(waiter, use);
+        } else if (takeKept(allotment, search.counter, share.lacking())) {
+            return step(waiter, use);
+        } else if (isSoldOut(allotment, search)) {
+            search.state = RightsSearch.State.SOLD_OUT;
+            return leave(waiter);
+        } else if (waiter.nanosLeft <= 0) {
+            search.state = search.hasTime() ? RightsSearch.State.OPEN : RightsSearch.State.TIMED_OUT;
+            search.asksAll = true;
+            return leave(waiter);
+        }
+        if (!waiter.isQueued) {
+            waiting = OnDemand.map(waiting);
+            waiting.computeIfAbsent(search.counter, counter -> new ArrayList<>())
+                    .add(waiter);
+            waiter.isQueued = true;
+        }
+        request(waiter, allotment, share);
+        return true;
+    }
+
+    private boolean succeed(Waiter waiter, Runnable use) {
+        use.run();
+        waiter.search.state = RightsSearch.State.FOUND;
+        return leave(waiter);
+    }
+
+    private boolean isSoldOut(Allotment allotment, RightsSearch search) {
+        return !allotment.exists(search.amount) && hasData.getAsBoolean();
+    }
+
+    /* Returns whether the unused identities that this replica keeps had any rights. */
+    private boolean takeKept(Allotment allotment, String counter, BigInteger lacking) {
+        BigInteger before = own(counter);
+        for (ReplicaId owner : allotment.owners()) {
+            if (own(counter).subtract(before).compareTo(lacking) < 0) {
                 takeIfKept(owner, counter);
             }
         }
-        BigInteger lacking = amount.subtract(own(counter));
-        Map<ReplicaId, BigInteger> rights = rights(counter);
-        BigInteger all = rights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
-        if (nanos <= 0 || lacking.signum() <= 0 || all.compareTo(amount) < 0) {
-            return Optional.empty();
-        }
-        List<ReplicaId> givers = rights.entrySet().stream()
-                .filter(entry ->
-                        entry.getValue().signum() > 0 && !entry.getKey().equals(identity.id()))
-                .sorted(Map.Entry.<ReplicaId, BigInteger>comparingByValue(Comparator.reverseOrder())
-                        .thenComparing(Map.Entry.comparingByKey()))
-                .map(Map.Entry::getKey)
-                .toList();
-        if (silent.containsAll(givers)) {
-            silent.clear();
-        }
-        long until = time.millis() + TimeUnit.NANOSECONDS.toMillis(nanos);
-        List<Request> requests = new ArrayList<>();
-        for (ReplicaId giver : givers) {
-            BigInteger part = lacking.min(rights.get(giver));
-            if (part.signum() > 0 && !silent.contains(giver)) {
-                requests.add(new Request(giver, identity.id(), Exact.toLong(part), until, counter));
-                lacking = lacking.subtract(part);
-            }
-        }
-        Waiter waiter = new Waiter(counter, amount, requests, new CountDownLatch(1));
-        update(set -> requests.forEach(request -> set.add(request.toText())));
-        waiting = OnDemand.list(waiting);
-        waiting.add(waiter);
-        return Optional.of(waiter);
+        return own(counter).compareTo(before) > 0;
     }
 
-    private boolean withdraw(Waiter waiter, Set<ReplicaId> silent) {
-        waiting.removeIf(each -> each == waiter);
+    private void request(Waiter waiter, Allotment allotment, Allotment.Share share) {
+        List<Request> pending = pending(waiter, allotment);
+        Map<ReplicaId, BigInteger> parts = allotment.toRequest(share, pending, waiter.search.asksAll);
+        if (parts.isEmpty()) {
+            return;
+        }
+        long now = time.millis();
+        long until = now + TimeUnit.NANOSECONDS.toMillis(waiter.nanosLeft);
+        /* A process that is killed leaves its requests behind. */
+        List<Request> useless = open.elements().stream()
+                .filter(each -> waiter.requests.contains(each) ? !pending.contains(each) : each.hasExpired(now))
+                .toList();
+        List<Request> added = new ArrayList<>();
+        parts.forEach((giver, part) -> added.add(unique(giver, Exact.toLong(part), until, waiter.search.counter)));
+        waiter.requests.retainAll(pending);
+        waiter.requests.addAll(added);
+        update(set -> {
+            useless.forEach(request -> set.remove(request.toText()));
+            added.forEach(request -> set.add(request.toText()));
+        });
+    }
+
+    /* Equal requests of two threads would be one element, and would get one answer. */
+    private Request unique(ReplicaId giver, long amount, long until, String counter) {
+        Set<Long> taken = new HashSet<>();
+        queueOf(counter).forEach(waiter -> waiter.requests.forEach(request -> taken.add(request.until())));
+        long free = until;
+        while (taken.contains(free)) {
+            free++;
+        }
+        return new Request(giver, state.id(), amount, free, counter);
+    }
+
+    private List<Request> pending(Waiter waiter, Allotment allotment) {
+        return waiter.requests.stream()
+                .filter(request -> allotment.rightsOf(request.giver()).signum() > 0
+                        && (open.elements().contains(request) || mayBeInTransit(request)))
+                .toList();
+    }
+
+    /* The removal of a request can overtake the transfer. */
+    private boolean mayBeInTransit(Request request) {
+        return state.received().contiguous(request.giver()) < open.clock().get(request.giver());
+    }
+
+    /* Withdraws the requests of a waiter, and frees its share. Returns false, since its round has ended. */
+    private boolean leave(Waiter waiter) {
+        if (!waiter.isQueued) {
+            return false;
+        }
+        waiter.isQueued = false;
+        queueOf(waiter.search.counter).remove(waiter);
+        waiting.remove(waiter.search.counter, List.<Waiter>of());
         List<Request> unanswered =
                 waiter.requests.stream().filter(open.elements()::contains).toList();
         if (!unanswered.isEmpty()) {
-            unanswered.forEach(request -> silent.add(request.giver));
+            if (waiter.search.asksAll) {
+                silent = OnDemand.map(silent);
+                unanswered.forEach(
+                        request -> silent.put(request.giver(), open.clock().get(request.giver())));
+            }
             update(set -> unanswered.forEach(request -> set.remove(request.toText())));
         }
-        return unanswered.isEmpty();
+        review();
+        return false;
     }
 
-    /** Answers the requests that a message has brought, and wakes the threads that now have enough rights. */
+    /* An owner shows that it is back by answering or making any request. */
+    private boolean isSilent(ReplicaId owner) {
+        Long since = silent.get(owner);
+        return (since != null && since == open.clock().get(owner))
+                || state.received().isGone(owner);
+    }
+
+    private List<Waiter> queueOf(String counter) {
+        return waiting.getOrDefault(counter, Collections.emptyList());
+    }
+
+    private Allotment allotment(String counter) {
+        return new Allotment(state.id(), rights(counter), this::isSilent);
+    }
+
+    // --- upkeep
+
     @Override
     public void afterMessage() {
-        answerAll();
-        for (Waiter waiter : waiting) {
+        review();
+    }
+
+    /** Notices what no message announces: an increment at this replica, or that its node has the data. */
+    @Override
+    public void onTick() {
+        waiting.forEach(this::wake);
+    }
+
+    /** Answers the requests that arrived before this replica took its identity. */
+    @Override
+    public void beforeDigest() {
+        review();
+    }
+
+    private void review() {
+        if (!open.elements().isEmpty()) {
+            long now = time.millis();
+            open.elements().forEach(request -> answer(request, now));
+        }
+        if (!waiting.isEmpty()) {
+            waiting.forEach(this::wake);
+        }
+    }
+
+    /* Wakes the threads that can end their search, or have to ask another owner. */
+    private void wake(String counter, List<Waiter> queue) {
+        Allotment allotment = allotment(counter);
+        for (Waiter waiter : queue) {
             waiter.requests.replaceAll(this::forThisIncarnation);
-            if (own(waiter.counter).compareTo(waiter.amount) >= 0) {
-                waiter.enough.countDown();
+            Allotment.Share share = allotment.next(waiter.search.amount);
+            if (share.isComplete()
+                    || isSoldOut(allotment, waiter.search)
+                    || !allotment
+                            .toRequest(share, pending(waiter, allotment), waiter.search.asksAll)
+                            .isEmpty()) {
+                waiter.wakeUps.release();
             }
         }
     }
 
     /* The repair after a restore changes the identity. No replica could use the rights that the old one got. */
     private Request forThisIncarnation(Request request) {
-        ReplicaId id = identity.id();
-        if (request.taker.equals(id)
-                || request.taker.id() != id.id()
+        ReplicaId id = state.id();
+        if (request.taker().equals(id)
+                || request.taker().id() != id.id()
                 || !open.elements().contains(request)) {
             return request;
         }
-        Request renewed = new Request(request.giver, id, request.amount, request.until, request.counter);
+        Request renewed = new Request(request.giver(), id, request.amount(), request.until(), request.counter());
         update(set -> {
             set.remove(request.toText());
             set.add(renewed.toText());
@@ -249,34 +332,37 @@ public final class RightsRequests implements Upkeep {
         return renewed;
     }
 
-    /** Answers the requests that arrived before this replica took its identity. */
-    @Override
-    public void beforeDigest() {
-        answerAll();
-    }
+    // --- answering
 
-    private void answerAll() {
-        if (!open.clock().equals(readAt) || (readAs != null && !readAs.equals(identity.id()))) {
-            open.elements().forEach(this::answer);
-            readAs = identity.id();
-            readAt = open.clock();
-        }
-    }
-
-    private void answer(Request request) {
-        boolean isLate = time.millis() - HybridClock.DEFAULT_MAX_SKEW.toMillis() > request.until;
-        if (isLate
-                || received.isRetired(request.taker)
-                || !(request.giver.equals(identity.id()) || takeIfKept(request.giver, request.counter))) {
+    private void answer(Request request, long now) {
+        ReplicaId taker = request.taker();
+        if (request.hasExpired(now)
+                || state.received().isRetired(taker)
+                || !(request.giver().equals(state.id()) || takeIfKept(request.giver(), request.counter()))
+                || taker.equals(state.id())) {
             return;
         }
-        BigInteger given = own(request.counter).min(BigInteger.valueOf(request.amount));
-        if (given.signum() <= 0 || request.taker.equals(identity.id())) {
-            return;
+        BigInteger given = spareFor(taker, request.counter()).min(BigInteger.valueOf(request.amount()));
+        if (given.signum() > 0) {
+            counter(request.counter())
+                    .ifPresent(entry -> updates.update(entry, crdt -> crdt.transfer(Exact.toLong(given), taker)));
+            update(set -> set.remove(request.toText()));
         }
-        counter(request.counter)
-                .ifPresent(entry -> updates.update(entry, crdt -> crdt.transfer(Exact.toLong(given), request.taker)));
-        update(set -> set.remove(request.toText()));
+    }
+
+    /* If two replicas each hold a part of what both need, the one with the smaller identity gets the other part. */
+    private BigInteger spareFor(ReplicaId taker, String counter) {
+        BigInteger spare = own(counter);
+        if (spare.signum() > 0 && waiting.containsKey(counter)) {
+            Allotment allotment = allotment(counter);
+            for (Waiter waiter : queueOf(counter)) {
+                Allotment.Share share = allotment.next(waiter.search.amount);
+                if (share.isComplete() || state.id().compareTo(taker) < 0) {
+                    spare = spare.subtract(share.held());
+                }
+            }
+        }
+        return spare;
     }
 
     /* Takes all rights that an unused identity has in one counter, since no other replica can use them meanwhile. */
@@ -296,7 +382,8 @@ public final class RightsRequests implements Upkeep {
     }
 
     private Optional<ObjectEntry<BoundedCounter, Rights, ValueChange<BigInteger>>> counter(String name) {
-        return objects.find(name, BoundedCounter.type().name())
+        return state.objects()
+                .find(name, BoundedCounter.type().name())
                 .filter(entry -> entry.type().equals(BoundedCounter.type()))
                 .map(entry -> entry.as(BoundedCounter.type()));
     }

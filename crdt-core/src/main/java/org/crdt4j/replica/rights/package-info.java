@@ -3,8 +3,9 @@
  * Moves the rights of bounded counters to the replica that needs them. The counter itself, and its transfers, are in
  * {@code org.crdt4j.counter}.
  *
- * <p>{@code RightsRequests.round} asks the richest replicas and waits, for {@code ReplicatedBoundedCounter.requestRights}. As upkeep
- * after each message, the same class answers the requests of others and wakes the waiting threads.
+ * <p>{@code RightsRequests.round} asks the richest replicas and waits, for {@code take} and {@code requestRights}. An
+ * {@code Allotment} divides the rights among the threads that wait, and chooses the replicas to ask. As upkeep
+ * after each message, {@code RightsRequests} answers the requests of others and wakes the waiting threads.
  *
  * <p>{@code Reclaiming} takes the rights of a replica that is gone, for {@code Replica.reclaimRights}, and logs overdrafts.
  *

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.replica.Replica;
@@ -96,12 +97,23 @@ public final class RightsFetcher {
     /** Prepares a round of requests. Does nothing if this process has enough rights. */
     public void call(String space, String counter, long amount) {
         BigInteger wanted = BigInteger.valueOf(amount);
-        if (hasEnough(space, counter, wanted)) {
-            return;
+        if (!hasEnough(space, counter, wanted)) {
+            fetch(space, counter, wanted, need -> wanted.subtract(need.of(need.taker)));
         }
+    }
+
+    /**
+     * Prepares a round of a sale. It fetches all rights of the processes that have ended, because other threads may be selling too, and each
+     * such transfer reads the whole space.
+     */
+    public void callAll(String space, String counter, long amount) {
+        fetch(space, counter, BigInteger.valueOf(amount), need -> BigInteger.valueOf(Long.MAX_VALUE));
+    }
+
+    private void fetch(String space, String counter, BigInteger wanted, Function<Need, BigInteger> most) {
         try {
             spaces.reader.refresh(space); // rights may have been added a moment ago
-            need(space, counter, wanted).ifPresent(need -> gather(need, wanted.subtract(need.of(need.taker))));
+            need(space, counter, wanted).ifPresent(need -> gather(need, most.apply(need)));
         } catch (StoreException unreachable) { // the request runs out of time, as in a partition
             diagnostics.failed("rights cannot be fetched now", unreachable);
         }
