@@ -75,6 +75,8 @@ public final class Frame {
     static final int CAPABILITIES = 25;
     static final int STATUS = 40;
     static final int RECEIPT = 41;
+    static final int PACKED_RECEIPT = 42;
+    static final int FAREWELLS = 43;
 
     /** The size of an identity: its number and its incarnation. */
     static final int REPLICA = Long.BYTES + Integer.BYTES;
@@ -109,6 +111,10 @@ public final class Frame {
             return whole(STATUS, StatusFormat.write(status));
         } else if (message instanceof Receipt receipt) {
             return whole(RECEIPT, ReceiptFormat.write(receipt));
+        } else if (message instanceof LinkMessage.PackedReceipt packed) {
+            return whole(PACKED_RECEIPT, packed.body);
+        } else if (message instanceof LinkMessage.Farewells farewells) {
+            return whole(FAREWELLS, FarewellFormat.write(farewells));
         } else if (message instanceof Ping ping) {
             return whole(PING, number(ping.token()));
         } else if (message instanceof Pong pong) {

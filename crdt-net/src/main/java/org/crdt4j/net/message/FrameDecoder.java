@@ -192,6 +192,8 @@ public final class FrameDecoder {
             case Frame.CAPABILITIES -> capabilities(in);
             case Frame.STATUS -> StatusFormat.read(in);
             case Frame.RECEIPT -> ReceiptFormat.read(in);
+            case Frame.PACKED_RECEIPT -> new LinkMessage.PackedReceipt(body(payload, in));
+            case Frame.FAREWELLS -> FarewellFormat.read(in);
             case Frame.PING -> new Ping(number(in));
             case Frame.PONG -> new Pong(number(in));
             case Frame.ACK -> new Ack(unsigned(in));

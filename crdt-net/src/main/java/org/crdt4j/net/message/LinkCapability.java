@@ -21,7 +21,13 @@ public enum LinkCapability {
     RECEIPTS(8),
 
     /** Has begun to stop, and must not be given an identity. It has no parameter. */
-    STOPPING(9);
+    STOPPING(9),
+
+    /** Reads {@link LinkMessage.PackedReceipt}. It has no parameter. */
+    PACKED_RECEIPTS(10),
+
+    /** Reads {@link LinkMessage.Farewells}. It has no parameter. */
+    FAREWELLS(11);
 
     /* never reused */
     final int code;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.message;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +95,7 @@ public sealed interface LinkMessage {
      * Says whether the sender has the data, for a peer with {@link LinkCapability#STATUS}.
      *
      * @param stage how far the sender is
-     * @param absences members without storage that the receiver may never meet; only in the first status on a link
+     * @param absences members without storage that the receiver may never meet; only in the first status on a link, and before a farewell
      */
     record Status(Stage stage, List<Absence> absences) implements LinkMessage {
         /** The most absences in one message. */
@@ -169,6 +170,52 @@ public sealed interface LinkMessage {
         public Receipt with(@Nullable ReadToken newToken) {
             return new Receipt(question, heard, held, kept, distance, refuses, newToken);
         }
+    }
+
+    /** A receipt that a {@link ReceiptPacker} has packed, for a peer with {@link LinkCapability#PACKED_RECEIPTS}. */
+    final class PackedReceipt implements LinkMessage {
+        final byte[] body;
+
+        PackedReceipt(byte[] body) {
+            this.body = body;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof PackedReceipt packed && Arrays.equals(body, packed.body);
+        }
+
+        @Override
+        public int hashCode() {
+            return Arrays.hashCode(body);
+        }
+
+        @Override
+        public String toString() {
+            return "PackedReceipt[" + body.length + " bytes]";
+        }
+    }
+
+    /**
+     * Names the members that have stopped in order, for a peer with {@link LinkCapability#FAREWELLS}. That peer may have joined later.
+     *
+     * @param members their farewells
+     */
+    record Farewells(List<Farewell> members) implements LinkMessage {
+
+        /** Copies the list. */
+        public Farewells {
+            members = List.copyOf(members);
+        }
+
+        /**
+         * The farewell of one member.
+         *
+         * @param member its identity
+         * @param incarnation its incarnation as a member at that time; a greater one shows that it has returned
+         * @param hasStorage whether it may restart from a storage
+         */
+        public record Farewell(ReplicaId member, long incarnation, boolean hasStorage) {}
     }
 
     /** Pushes that a {@link PushPacker} has packed, for a peer with {@link LinkCapability#PACKED_PUSHES}. The array is shared, not copied. */

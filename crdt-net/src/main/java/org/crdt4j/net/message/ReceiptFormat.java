@@ -45,13 +45,18 @@ final class ReceiptFormat {
         long heard = atLeast(0, in);
         long held = atLeast(0, in);
         long kept = atLeast(0, in);
+        Receipt numbers = withNumbers(question, heard, held, kept, in);
+        return in.hasRemaining() ? numbers.with(ReadToken.of(vector(in), vector(in))) : numbers;
+    }
+
+    /** Reads the two bytes that follow the numbers of the questions, and returns a receipt without a token. */
+    static Receipt withNumbers(long question, long heard, long held, long kept, ByteBuffer in) throws RefusedException {
         int distance = FrameDecoder.unsigned(in);
         int refuses = FrameDecoder.unsigned(in);
         if (held > heard || kept > held || distance > Receipt.NO_ROUTE || refuses > 1) {
             throw FrameDecoder.malformed("a number in a receipt is too large");
         }
-        ReadToken token = in.hasRemaining() ? ReadToken.of(vector(in), vector(in)) : null;
-        return new Receipt(question, heard, held, kept, distance, refuses == 1, token);
+        return new Receipt(question, heard, held, kept, distance, refuses == 1, null);
     }
 
     private static VersionVector vector(ByteBuffer in) throws RefusedException {

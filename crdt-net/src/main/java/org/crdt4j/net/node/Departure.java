@@ -69,6 +69,7 @@ final class Departure {
     private final Outputs outputs;
     private final RandomGenerator random;
     private final long limit;
+    private final KnownFarewells farewells;
 
     /** Members that may still count as alive, but have ended their link on purpose; true for those that may restart from a storage. */
     private final Map<ReplicaId, Boolean> gone = new BoundedMap<>(REMEMBERED);
@@ -119,6 +120,7 @@ final class Departure {
         this.outputs = outputs;
         this.random = random;
         limit = config.timers().close().toNanos();
+        farewells = new KnownFarewells(roster, members, outputs);
     }
 
     /** Begins to hand over what the replica has now. A further call includes later events, and does not extend the limit. */
@@ -133,6 +135,7 @@ final class Departure {
         if (firstQuestion == 0) {
             firstQuestion = question;
             startedAt = now;
+            farewells.tellPeers();
             searchUntil = now + SEARCH_NANOS;
         }
         review(now);
@@ -210,7 +213,12 @@ final class Departure {
 
     // --- members
 
+    KnownFarewells farewells() {
+        return farewells;
+    }
+
     void linked(ReplicaId peer) {
+        farewells.linked(peer);
         gone.remove(peer);
         vacant.remove(peer);
         outOfReach.remove(peer);
@@ -239,6 +247,7 @@ final class Departure {
 
     /** Notes that a member has said its farewell. */
     void hasStopped(Link link) {
+        farewells.heard(link);
         gone.put(link.peerId(), link.hasStorage);
         outOfReach.remove(link.peerId());
     }
@@ -404,6 +413,11 @@ final class Departure {
     /* A restart is worth waiting for only if changes would otherwise be lost. */
     private boolean mayAnswer(ReplicaId member) {
         Boolean mayRestart = gone.get(member);
+        var farewell = farewells.of(member);
+        /* A link of this node that has broken may be more recent than the farewell that a peer reports. */
+        if (mayRestart == null && farewell != null && !outOfReach.containsKey(member)) {
+            mayRestart = farewell.hasStorage();
+        }
         return mayRestart == null || (mayRestart && wouldLose());
     }
 

@@ -39,6 +39,9 @@ final class Driver {
 
     private static final Duration TICK = Duration.ofMillis(100);
 
+    /** Unused identities are looked at four times within {@code retireAfter}, and at least so often. */
+    private static final Duration REVIEW_OF_UNUSED = Duration.ofSeconds(10);
+
     private final NodeSetup setup;
     private final long origin;
     private final Counters counters = new Counters();
@@ -65,8 +68,10 @@ final class Driver {
     private final AtomicBoolean failed = new AtomicBoolean();
     private final CountDownLatch closing = new CountDownLatch(1);
     private volatile boolean leaving;
+    private volatile boolean isReplicaClosed;
     private volatile byte @Nullable [] lastAnnouncement;
     private boolean stopped;
+    private long unusedReviewedAt;
     private long timerDueAt = Long.MAX_VALUE;
 
     Driver(NodeSetup setup, NodeRecorder recorder, List<NodeListener> listeners) {
@@ -178,6 +183,7 @@ final class Driver {
     void close(boolean forGood) {
         leaving = true;
         closing.countDown();
+        reportLastIdentity();
         step(forGood ? Engine::leaveForGood : Engine::leave);
         closeEndpoint();
         awaitUninterruptibly(farewell(), () -> engine.connections() == 0);
@@ -191,6 +197,16 @@ final class Driver {
         dialing.forEach(Thread::interrupt);
         join(patience);
         listenerThread.close(patience);
+    }
+
+    /* An application that writes after the last handover does so under an identity that has no heir. */
+    private void reportLastIdentity() {
+        ReplicaId last = participant().id();
+        if (participant().isEphemeral()
+                && !last.equals(self())
+                && participant().events().get(last) > 0) {
+            step((engine, now) -> engine.peers().endsWith(last));
+        }
     }
 
     /* An interruption must not drop queued messages: no other replica may have these changes yet. */
@@ -363,7 +379,9 @@ final class Driver {
         while (closing.getCount() > 0) {
             try {
                 if (!closing.await(TICK.toNanos(), TimeUnit.NANOSECONDS)) {
+                    leaveIfReplicaIsClosed();
                     participant().tick();
+                    retireUnused();
                 }
             } catch (InterruptedException | RuntimeException e) {
                 isDefect("the upkeep of the replica", e);
@@ -371,12 +389,39 @@ final class Driver {
         }
     }
 
+    private void retireUnused() {
+        Duration patience = config().retireAfter();
+        if (patience != null
+                && now() - unusedReviewedAt >= Math.min(patience.toNanos() / 4, REVIEW_OF_UNUSED.toNanos())) {
+            unusedReviewedAt = now();
+            if (!leaving && stepFor((engine, now) -> engine.peers().mayRetireUnused())) {
+                participant().retireUnused(patience);
+            }
+        }
+    }
+
+    /* A closed replica takes no changes, so peers that stop must not wait for it. Without a storage it cannot return either. */
+    private void leaveIfReplicaIsClosed() {
+        if (isReplicaClosed && !leaving) {
+            awaitPushes();
+            leaving = true;
+            log.outlivesReplica();
+            step(participant().isEphemeral() ? Engine::leaveForGood : Engine::leave);
+            closeEndpoint();
+        }
+    }
+
+    /** Whether the replica is closed or its storage has failed. */
+    boolean hasReplicaEnded() {
+        return isReplicaClosed || participant().failure().isPresent();
+    }
+
     /**
      * Logs an unexpected failure and returns true. If its cause is that the replica can no longer take part, the node leaves, and this
      * returns false.
      */
     boolean isDefect(String where, Throwable e) {
-        if (participant().failure().isPresent()) {
+        if (hasReplicaEnded()) {
             leaveIfFailed();
             return false;
         }
@@ -601,12 +646,26 @@ final class Driver {
                         step((engine, now) -> engine.outputs().tell(listener -> listener.diverged(divergence))));
         Subscription calls = participant().listenersBy(listenerThread);
         Subscription data = participant().hasDataWhen(() -> readiness().hasData());
+        Subscription members = participant().membersFrom(this::runningMembers);
+        Subscription end = participant().onClose(() -> isReplicaClosed = true);
         return () -> {
             data.close();
+            members.close();
+            end.close();
             pushes.close();
             alarms.close();
             calls.close();
         };
+    }
+
+    /* The caller may hold the lock of the replica, so this performs no actions. */
+    private Map<ReplicaId, Boolean> runningMembers() {
+        lock.lock();
+        try {
+            return engine.members().running();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Counts a digest, and returns the audit that is to follow it, if one is due. */

@@ -182,7 +182,10 @@ final class Engine {
         if (link.phase == Link.Phase.GREETING) {
             greeting(link, message, now);
         } else if (link.phase == Link.Phase.OPEN) {
-            return conversation(link, message, now);
+            return conversation(
+                    link,
+                    message instanceof LinkMessage.PackedReceipt packed ? link.receipts.packer.unpack(packed) : message,
+                    now);
         }
         return null;
     }
@@ -318,6 +321,8 @@ final class Engine {
         } else if (message instanceof LinkMessage.Receipt receipt) {
             receipts().received(link, receipt);
             departure().review(now);
+        } else if (message instanceof LinkMessage.Farewells farewells) {
+            departure().farewells().told(farewells);
         } else if (Hint.SPARE.isIn(message) && peers.canSpare(link, now)) {
             link.spare = true;
             refuse(link, RejectReason.SPARE, now);
@@ -553,6 +558,7 @@ final class Engine {
     private void leave(boolean forGood, long now) {
         if (!closing) {
             members().leave(forGood, now);
+            departure().farewells().tellPeers();
         }
         closing = true;
         receipts().close();

@@ -81,7 +81,7 @@ public final class GossipNode implements AutoCloseable {
     /**
      * Returns a builder for a node.
      *
-     * @param replica the replica to connect; must be open as long as the node is
+     * @param replica the replica to connect; if it is closed first, the node disconnects without handing anything over
      */
     public static Builder builder(Replica replica) {
         return new Builder(Participant.of(replica));
@@ -123,7 +123,8 @@ public final class GossipNode implements AutoCloseable {
      * Retires a member that will not return, see {@link Replica#retire}. Members without storage are {@linkplain Builder#retireAfter
      * retired automatically}.
      *
-     * @param member its identity, see {@link #members()}
+     * @param member its ID in {@link #members()}, which also stands for the identities that it has taken over. Nothing happens for a member
+     *     whose identity a running successor uses
      * @throws IllegalStateException if it is present, as far as this node knows
      */
     public void retire(ReplicaId member) {
@@ -234,7 +235,7 @@ public final class GossipNode implements AutoCloseable {
      * @param peers how many other nodes must have the changes; with 0 the future is complete
      * @param timeout the longest time to wait
      * @return a future that fails with a {@link TooFewPeersException} after the timeout, or when the node stops. The changes then stay, and
-     *     still spread. It completes in a small pool that serves only these futures
+     *     still spread. It completes on a thread that serves only these futures. A stage that blocks holds up no other future
      * @throws IllegalArgumentException if {@code peers} is negative or the timeout is not positive
      */
     public CompletableFuture<Void> confirm(int peers, Duration timeout) {
@@ -244,7 +245,7 @@ public final class GossipNode implements AutoCloseable {
     /**
      * Reports when the replica has all that a number of other nodes had at this call. In a cluster of n nodes, a read after {@code
      * catchUp(r, ...)} sees every change for which {@code confirm(w, ...)} had completed before, if {@code w + r >= n - 1} and no node has
-     * lost its data in between.
+     * lost its data in between. A peer counts only once it {@linkplain #hasData has the data}.
      *
      * @param peers how many other nodes to catch up with; with 0 the future is complete
      * @param timeout the longest time to wait
@@ -501,6 +502,9 @@ public final class GossipNode implements AutoCloseable {
          * Sets after how long this node retires a dead member without storage, by default an hour. The member then leaves {@link
          * GossipNode#members()} and the versions. If it was only cut off, it returns with its identity, its changes and its rights. Members
          * with a storage, and nodes of 0.1.0 and 0.2.0, are never retired automatically.
+         *
+         * <p>The identity of a member that has left is taken out of the versions after the same time, unless a process has taken it over. The
+         * node that keeps the identity does that, by the clock of its replica.
          *
          * @param absence how long it must have been dead
          */

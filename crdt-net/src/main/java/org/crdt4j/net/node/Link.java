@@ -89,6 +89,9 @@ final class Link {
     /** How far the peer is with getting the data; null until it has said so or sent data. */
     LinkMessage.Status.@Nullable Stage stage;
 
+    /** Whether the peer has shown all that this node had, at a time when this node had the data. */
+    boolean hasCaughtUp;
+
     /** Whether the versions that arrive from now on are those of a peer that has the data. */
     boolean showsData;
 
@@ -139,6 +142,14 @@ final class Link {
     /** Returns the replica of the peer, after the handshake. */
     ReplicaId peerId() {
         return Objects.requireNonNull(peer).replica();
+    }
+
+    /**
+     * Returns whether the peer has the data of its cluster. Nodes of 0.1.0 and 0.2.0 have no stage, and those up to 0.6.0 do not report a new one
+     * to a node that has the data.
+     */
+    boolean peerHasData() {
+        return stage == null || stage == LinkMessage.Status.Stage.HAS_DATA || hasCaughtUp;
     }
 
     /** Returns whether incoming messages are discarded. Thread-safe. */

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.compat.DigestReceipts;
+import org.crdt4j.net.message.ReceiptPacker;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.ReadToken;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,11 @@ final class LinkReceipts {
 
     /** The tokens of the peer whose events the replica may lack, oldest first. */
     final Deque<Offer> open = new ArrayDeque<>(0);
+
+    final ReceiptPacker packer = new ReceiptPacker();
+
+    /** The first question that this node has sent while it had the data of its cluster. */
+    long firstWithData = Long.MAX_VALUE;
 
     /** Whether it is known how the peer has to be asked. */
     boolean isReady;

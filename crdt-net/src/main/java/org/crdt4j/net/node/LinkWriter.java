@@ -119,6 +119,8 @@ final class LinkWriter {
         own.put(LinkCapability.PACKED_PUSHES, new byte[0]);
         own.put(LinkCapability.PACKED_TAGS, new byte[0]);
         own.put(LinkCapability.RECEIPTS, new byte[0]);
+        own.put(LinkCapability.PACKED_RECEIPTS, new byte[0]);
+        own.put(LinkCapability.FAREWELLS, new byte[0]);
         if (driver.stepFor((engine, now) -> engine.receipts().distance() > 0)) {
             own.put(LinkCapability.STOPPING, new byte[0]);
         }
@@ -144,8 +146,8 @@ final class LinkWriter {
         try {
             writeNow(next);
         } catch (IllegalStateException e) {
-            // A failed replica has nothing more to send, but the node can still send its farewell.
-            if (driver.participant().failure().isEmpty()) {
+            // A failed or closed replica has nothing more to send, but the node can still send its farewell.
+            if (!driver.hasReplicaEnded()) {
                 throw e;
             }
         }

@@ -2,6 +2,7 @@
 package org.crdt4j.net.node;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -531,6 +532,19 @@ final class Members {
                 .filter(belief -> belief.state() != MemberState.LEFT && roster.link(belief.replica()) == null)
                 .map(MemberStatus::of)
                 .toList();
+    }
+
+    /** Returns all members including this node, each with whether it runs, as far as this node knows. */
+    Map<ReplicaId, Boolean> running() {
+        Map<ReplicaId, Boolean> running = new HashMap<>();
+        all().forEach(member -> running.put(member.id(), member.id().equals(self) || isHeardOf(member.id())));
+        return running;
+    }
+
+    /** Returns how often a member has refuted a wrong state; 0 if it is unknown. */
+    long incarnationOf(ReplicaId member) {
+        Rumour belief = membership.belief(member);
+        return belief == null ? 0 : belief.incarnation();
     }
 
     /** Returns how many present members have a smaller identity than this node. */

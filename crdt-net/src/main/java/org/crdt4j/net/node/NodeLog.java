@@ -226,6 +226,13 @@ final class NodeLog implements NodeListener {
                 failure);
     }
 
+    void outlivesReplica() {
+        LOGGER.log(
+                Level.WARNING,
+                "{0}: disconnects, because its replica is closed. End the node before the replica, so that it can hand over its changes",
+                name);
+    }
+
     /** Logs that the node stops with changes that it has not handed over. */
     void stopsWith(long changes, boolean isLast, boolean isStored) {
         Level ofLoss = isLast ? Level.INFO : Level.WARNING;

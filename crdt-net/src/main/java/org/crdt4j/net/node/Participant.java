@@ -3,10 +3,12 @@ package org.crdt4j.net.node;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Divergence;
@@ -99,6 +101,19 @@ interface Participant {
 
     /** Retires a member without storage that has been absent for long. */
     default void retireAbsent(ReplicaId member) {}
+
+    /** Retires the identities that the replica keeps and that have been unused for a time. */
+    default void retireUnused(Duration patience) {}
+
+    /** Lets the replica ask for the members, each with whether it runs. */
+    default Subscription membersFrom(Supplier<Map<ReplicaId, Boolean>> node) {
+        return () -> {};
+    }
+
+    /** Registers a listener for the closing of the replica. It must not block. */
+    default Subscription onClose(Runnable listener) {
+        return () -> {};
+    }
 
     /** Returns why the replica can no longer take part, if that is so. */
     default Optional<String> failure() {
@@ -229,6 +244,21 @@ interface Participant {
         @Override
         public void retireAbsent(ReplicaId member) {
             replica.succession().retireAbsent(member);
+        }
+
+        @Override
+        public void retireUnused(Duration patience) {
+            replica.succession().retireUnused(patience);
+        }
+
+        @Override
+        public Subscription membersFrom(Supplier<Map<ReplicaId, Boolean>> node) {
+            return replica.succession().membersFrom(node);
+        }
+
+        @Override
+        public Subscription onClose(Runnable listener) {
+            return replica.onClose(listener);
         }
 
         @Override

@@ -4,9 +4,6 @@ package org.crdt4j.net.node;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
@@ -15,21 +12,14 @@ import java.util.function.IntConsumer;
  * the application: it must not hold up a connection, and it may wait for another such future. Thread-safe.
  */
 final class PeerFutures {
-    private static final int LEAST_THREADS = 4;
-
     private final Driver driver;
-    private final ForkJoinPool pool;
+    private final Completions completions;
+    private volatile boolean isClosed;
 
     PeerFutures(Driver driver) {
         this.driver = driver;
-        pool = new ForkJoinPool(
-                Math.max(LEAST_THREADS, Runtime.getRuntime().availableProcessors()), this::newThread, null, true);
-    }
-
-    private ForkJoinWorkerThread newThread(ForkJoinPool owner) {
-        ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(owner);
-        thread.setName("crdt4j-" + driver.participant().name() + "-futures");
-        return thread;
+        completions = new Completions(
+                Threads.platform("crdt4j-" + driver.participant().name() + "-futures-"));
     }
 
     static void check(int peers, Duration timeout) {
@@ -77,15 +67,16 @@ final class PeerFutures {
     }
 
     private void execute(Runnable completion) {
-        try {
-            pool.execute(completion);
-        } catch (RejectedExecutionException closed) { // the node has stopped, so this is the thread of the caller
+        if (!isClosed) {
+            completions.execute(completion);
+        } else { // the node has stopped, so this is the thread of the caller
             completion.run();
         }
     }
 
     /** Lets the threads end when they have completed the last futures. */
     void close() {
-        pool.shutdown();
+        isClosed = true;
+        completions.close();
     }
 }

@@ -12,7 +12,7 @@ import org.crdt4j.net.transport.PeerAddress;
 /**
  * A linked peer, at one moment.
  *
- * @param id its identity
+ * @param id its {@linkplain MemberStatus#id ID as a member}
  * @param name its name for people
  * @param remote the address of the other end of the connection
  * @param dialed whether this node dialed

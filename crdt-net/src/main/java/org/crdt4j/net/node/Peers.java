@@ -62,7 +62,7 @@ final class Peers {
         bindings = new Bindings(members::isAnyPresent);
         readiness = new Readiness(config, roster, members, seeds, outputs);
         absences = config.absences();
-        receipts = new Receipts(roster, members, outputs);
+        receipts = new Receipts(roster, members, readiness, outputs);
         departure = new Departure(config, random, outputs, roster, seeds, members, receipts, readiness);
         this.self = self.replica();
     }
@@ -148,6 +148,18 @@ final class Peers {
         readiness.told(link, theirs.stage(), true, now);
         link.report(new LinkMessage.Status(readiness.stage(), absences.toTell(members::isHealthy, now)));
         outputs.wake(link);
+    }
+
+    /** Tells the peers of an identity that ends with this node and is no member, so that they retire it in time. */
+    void endsWith(ReplicaId identity) {
+        var status = new LinkMessage.Status(readiness.stage(), List.of(new LinkMessage.Status.Absence(identity, 0)));
+        roster.links().stream().filter(link -> link.hasAnnounced).forEach(link -> link.report(status));
+    }
+
+    /** Returns whether unused identities may be retired now. Nodes of 0.1.0 and 0.2.0 would refuse a process that adopts one later. */
+    boolean mayRetireUnused() {
+        return receipts.distance() == 0
+                && roster.links().stream().noneMatch(link -> OlderNodes.isOlder(Objects.requireNonNull(link.peer)));
     }
 
     /** Removes a link; does nothing if another one has replaced it. */

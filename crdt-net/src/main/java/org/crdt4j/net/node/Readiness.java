@@ -78,6 +78,13 @@ final class Readiness {
 
     /** Notes that the replica has processed data of a peer. */
     void took(Link link, Data data, Reaction reaction) {
+        if (hasData() && !link.peerHasData() && reaction.unseen().orElse(1) == 0) {
+            link.hasCaughtUp = true;
+            if (!reaction.replies().hasNext()) { // an equal digest gets no reply, and the peer waits for a version
+                link.outbox.digest();
+                outputs.wake(link);
+            }
+        }
         if (hasData() || link.target != null) {
             return;
         }
@@ -167,9 +174,9 @@ final class Readiness {
         }
         stage = next;
         for (Link link : roster.links()) {
-            if (link.hasAnnounced && link.stage != Stage.HAS_DATA) {
+            if (link.hasAnnounced && (link.stage != Stage.HAS_DATA || next == Stage.HAS_DATA)) {
                 link.report(new Status(next, List.of()));
-                if (next == Stage.HAS_DATA) {
+                if (next == Stage.HAS_DATA && link.stage != Stage.HAS_DATA) {
                     link.outbox.digest();
                 }
                 outputs.wake(link);

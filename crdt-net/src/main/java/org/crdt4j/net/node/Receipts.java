@@ -8,6 +8,7 @@ import java.util.Set;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.compat.DigestReceipts;
 import org.crdt4j.net.membership.Roster;
+import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.LinkMessage.Receipt;
@@ -32,6 +33,9 @@ final class Receipts {
     /** The pause before a question is repeated doubles so many times. */
     private static final int DOUBLINGS = 5;
 
+    /** How long a node of a large cluster keeps the links that a call has needed. */
+    private static final long KEEP_LINKS_NANOS = 60_000_000_000L;
+
     /** The open tokens of a link, which the replica examines outside the lock of the engine. */
     record Check(Link link, List<Offer> offers) {
 
@@ -49,6 +53,7 @@ final class Receipts {
 
     private final Roster<Link> roster;
     private final Members members;
+    private final Readiness readiness;
     private final Outputs outputs;
     private final PeerWaits writes;
     private final PeerWaits reads;
@@ -59,7 +64,13 @@ final class Receipts {
     private long reviewAt = Long.MAX_VALUE;
     private boolean isClosed;
 
-    Receipts(Roster<Link> roster, Members members, Outputs outputs) {
+    /** The most peers that a recent call has waited for, and until when so many links are kept. */
+    private int linksToKeep;
+
+    private long keepLinksUntil;
+
+    Receipts(Roster<Link> roster, Members members, Readiness readiness, Outputs outputs) {
+        this.readiness = readiness;
         this.roster = roster;
         this.members = members;
         this.outputs = outputs;
@@ -73,6 +84,10 @@ final class Receipts {
     long await(PeerWaits.Request request, long now) {
         PeerWaits waits = request.isRead() ? reads : writes;
         waits.add(ask(now), request, now);
+        if (request.peers() >= linksToKeep) {
+            linksToKeep = request.peers();
+            keepLinksUntil = now + KEEP_LINKS_NANOS;
+        }
         if (isClosed) {
             waits.expire(Long.MAX_VALUE);
         }
@@ -129,6 +144,9 @@ final class Receipts {
         LinkReceipts state = link.receipts;
         LinkReceipts.Steps theirs = state.theirs;
         state.isDue = false;
+        if (readiness.hasData()) {
+            state.firstWithData = Math.min(state.firstWithData, state.sent + 1);
+        }
         state.sent = state.question;
         return new Receipt(state.question, theirs.heard, theirs.held, theirs.kept, distance, theirs.isRefused, null);
     }
@@ -136,7 +154,11 @@ final class Receipts {
     /** Returns the messages that carry a receipt to the peer of a link. */
     List<LinkMessage> messagesFor(Link link, Receipt receipt) {
         DigestReceipts older = link.receipts.older;
-        return older == null ? List.of(receipt) : older.ask(receipt.question(), receipt.token());
+        if (older != null) {
+            return older.ask(receipt.question(), receipt.token());
+        }
+        boolean packs = link.capabilities.contains(LinkCapability.PACKED_RECEIPTS);
+        return List.of(packs ? link.receipts.packer.pack(receipt) : receipt);
     }
 
     // --- links
@@ -160,12 +182,13 @@ final class Receipts {
         }
     }
 
-    /** Whether a link has to stay, because one of its ends is leaving or still needs its first answer. */
+    /** Whether a link has to stay, because one of its ends is leaving or still needs its first answer, or calls wait for so many peers. */
     boolean needs(Link link) {
         LinkReceipts state = link.receipts;
         return distance > 0
                 || state.isLeaving()
                 || (state.theirs.heard > 0 && state.theirs.held == 0)
+                || roster.links().stream().limit(linksToKeep).anyMatch(link::equals)
                 || (isWaiting() && roster.size() <= Math.max(writes.mostPeers(), reads.mostPeers()));
     }
 
@@ -183,24 +206,26 @@ final class Receipts {
         }
         state.distance = receipt.distance();
         state.ours.isRefused = receipt.refuses();
+        answered(link, receipt.heard(), receipt.held(), receipt.kept());
         ReadToken token = receipt.token();
         if (token == null) {
             link.outbox.digest();
             outputs.wake(link);
         } else {
-            offered(link, new Offer(receipt.question(), receipt.heard(), token));
+            offered(link, receipt.question(), receipt.heard(), token);
             if (token.gaps().isEmpty()) {
                 state.version = state.version.join(token.upTo());
             }
         }
-        answered(link, receipt.heard(), receipt.held(), receipt.kept());
         if (receipt.question() > state.theirs.heard) {
             state.theirs.heard = receipt.question();
             state.isDue = true;
         }
     }
 
-    private void offered(Link link, Offer offer) {
+    /* The token of a peer that waits for its first data answers no read, so the question is repeated until the peer has the data. */
+    private void offered(Link link, long theirQuestion, long heard, ReadToken token) {
+        Offer offer = new Offer(theirQuestion, link.peerHasData() ? heard : 0, token);
         LinkReceipts state = link.receipts;
         if (offer.question() > state.theirs.held || reads.hasAny(state.fetched, offer.heard())) {
             state.add(offer);
@@ -214,6 +239,7 @@ final class Receipts {
         if (!link.receipts.isLeaving()) {
             writes.reached(link.peerId(), ours.kept, kept);
         }
+        link.hasCaughtUp |= held >= link.receipts.firstWithData;
         ours.heard = Math.max(ours.heard, heard);
         ours.held = Math.max(ours.held, held);
         ours.kept = Math.max(ours.kept, kept);
@@ -240,7 +266,7 @@ final class Receipts {
             long held = older.heldAt(version);
             answered(link, Math.max(older.heard(), held), held, held);
             if (data.kind() == Data.Kind.DIGEST) { // a part of an answer may have been made before the question
-                offered(link, new Offer(0, older.heard(), ReadToken.of(version, VersionVector.empty())));
+                offered(link, 0, older.heard(), ReadToken.of(version, VersionVector.empty()));
             }
             if (state.question > state.sent) {
                 ask(link);
@@ -291,6 +317,9 @@ final class Receipts {
 
     /** Ends the waits whose time is over, and repeats the questions that were not answered. */
     void tick(long now) {
+        if (now >= keepLinksUntil) {
+            linksToKeep = 0;
+        }
         if (now < reviewAt) {
             return;
         }

@@ -26,10 +26,21 @@ final class Retiring {
             throw new IllegalStateException(
                     gone + " is present: stop it first, or wait until members() lists it as dead");
         }
+        ReplicaId holder = replica.succession().holderOf(gone);
+        if (members.stream().noneMatch(member -> member.id().equals(gone))
+                && members.stream()
+                        .anyMatch(member ->
+                                member.id().equals(holder) && member.state().isPresent())
+                && replica.succession().isUsedBy(gone, holder)) {
+            throw new IllegalStateException(gone + " is the identity of the member " + holder
+                    + ", which is present: stop it first, or wait until members() lists it as dead");
+        }
         int before = end;
-        replica.retire(replica.version().origins().stream()
+        replica.retire(gone);
+        replica.version().origins().stream()
                 .filter(origin -> origin.id() == gone.id() && origin.incarnation() < before)
                 .max(Comparator.naturalOrder())
-                .orElse(gone));
+                .filter(last -> last.incarnation() > gone.incarnation() && holder.id() == gone.id())
+                .ifPresent(replica::retire);
     }
 }

@@ -46,6 +46,8 @@ final class FrameTest {
                 new LinkMessage.Prune(),
                 new LinkMessage.Status(LinkMessage.Status.Stage.HAS_DATA, List.of()),
                 new LinkMessage.Receipt(1, 0, 0, 0, 0, false, null),
+                new ReceiptPacker().pack(new LinkMessage.Receipt(1, 0, 0, 0, 0, false, null)),
+                new LinkMessage.Farewells(List.of(new LinkMessage.Farewells.Farewell(new ReplicaId(-7, 3), 2, true))),
                 new LinkMessage.Receipt(
                         9,
                         7,

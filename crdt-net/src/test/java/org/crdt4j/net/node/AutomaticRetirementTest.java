@@ -185,4 +185,24 @@ final class AutomaticRetirementTest {
                 IllegalArgumentException.class,
                 () -> GossipNode.builder(replica("x")).retireAfter(Duration.ZERO));
     }
+
+    @Test
+    void jobsThatWriteFromTheirStartUntilAfterTheyHaveLeft_leaveTheVersion() throws InterruptedException {
+        GossipNode survivor = start(replica("survivor"), this::soon);
+        survivor.replica().counter("visits").increment();
+        for (int life = 0; life < 5; life++) {
+            Replica job = replica("job");
+            job.counter("visits").increment();
+            GossipNode node = start(job, this::soon, survivor);
+            job.onPush(
+                    message -> { // writes under each identity that a handover gives it
+                        if (job.version().get(job.id()) == 0) {
+                            job.counter("visits").increment();
+                        }
+                    });
+            node.leave();
+        }
+        await(survivor, () -> survivor.replica().version().size() == 1);
+        assertEquals(16, survivor.replica().counter("visits").value());
+    }
 }

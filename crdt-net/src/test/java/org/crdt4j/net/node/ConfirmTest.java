@@ -15,6 +15,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
@@ -287,5 +290,62 @@ final class ConfirmTest {
         us.close();
         eu.close();
         assertEquals(List.of(0L, 1L), List.of(us.unconfirmedAtClose(), eu.unconfirmedAtClose()));
+    }
+
+    @Test
+    void stagesThatBlock_holdUpNoOtherFuture() throws InterruptedException {
+        GossipNode eu = start("eu");
+        int stages = 20 + Runtime.getRuntime().availableProcessors();
+        Semaphore database = new Semaphore(0);
+        CountDownLatch blocked = new CountDownLatch(stages);
+        for (int stage = 0; stage < stages; stage++) {
+            CompletableFuture<Void> unused = eu.confirm(1, LONG).thenRun(() -> {
+                blocked.countDown();
+                database.acquireUninterruptibly();
+            });
+        }
+        try {
+            start("us");
+            assertTrue(blocked.await(LONG.toSeconds(), TimeUnit.SECONDS));
+            eu.confirm(1, LONG).join();
+            assertEquals(2, failureOf(eu.confirm(2, SHORT)).required());
+        } finally {
+            database.release(stages);
+        }
+    }
+
+    @Test
+    void peerThatWaitsForItsFirstData_countsForAReadOnlyAfterwards() {
+        GossipNode eu = start("eu");
+        order(eu, "milk");
+        eu.links().cutAll();
+        start("us");
+        GossipNode asia = start("asia");
+        asia.confirm(1, LONG).join();
+        assertEquals(0, failureOf(asia.catchUp(1, SHORT)).reached());
+
+        CompletableFuture<Void> read = asia.catchUp(2, LONG);
+        eu.links().healAll();
+        read.join();
+        assertEquals(Set.of("milk"), orders(asia));
+    }
+
+    @Test
+    void readsInANewEmptyCluster_complete() {
+        List.of(start("eu"), start("us"), start("asia"))
+                .forEach(node -> node.catchUp(2, LONG).join());
+        assertTrue(nodes.stream().allMatch(node -> node.replica().names().isEmpty()));
+    }
+
+    @Test
+    void peerWhoseReplicaIsClosed_isNotWaitedFor() {
+        GossipNode eu = start(GossipNode.builder(Replica.builder("eu").open())
+                .timers(LiveNodes.PATIENT.withClose(Duration.ofDays(1))));
+        GossipNode us = start("us");
+        eu.confirm(1, LONG).join();
+        us.replica().close();
+        order(eu, "milk");
+        eu.close();
+        assertEquals(1, eu.unconfirmedAtClose());
     }
 }

@@ -282,4 +282,25 @@ final class DepartureTest {
         stopWithin(1, heir, false);
         assertTrue(stays.replica.replica().boundedCounter("seats").requestRights(10, Duration.ZERO));
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void memberThatEndedBeforeThisNodeJoined_isWaitedForUnlessItSaidFarewell(boolean saysFarewell) {
+        var replaced = join(2);
+        if (saysFarewell) {
+            stopWithin(1, replaced, false);
+        } else {
+            replaced.outage(Duration.ofHours(1));
+        }
+        var last = startUntilLinked(3, 1);
+        write(last, 10);
+        cluster.run(Duration.ofSeconds(1));
+        stopWithin(1, first, false);
+
+        stopWithin(saysFarewell ? 1 : 6, last, false);
+
+        assertEquals(
+                saysFarewell ? Departure.Outcome.LAST : Departure.Outcome.GAVE_UP,
+                last.engine.departure().outcome());
+    }
 }

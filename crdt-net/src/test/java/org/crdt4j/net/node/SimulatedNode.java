@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
@@ -17,6 +18,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
+import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.LinkMessage.Receipt;
@@ -315,6 +317,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 data[0] = engine.received(end.link, message, cluster.now);
                 if (end.link.established && !wasEstablished && end.other != null) { // in place of the capabilities
                     end.link.hasStorage = !end.other.node.replica.isEphemeral();
+                    end.link.capabilities = Set.of(LinkCapability.PACKED_RECEIPTS, LinkCapability.FAREWELLS);
                     engine.receipts().announced(end.link, true);
                     end.other.isIdentityDue = engine.receipts().distance() == 0;
                 } else if (end.isIdentityDue && wasEstablished) {

@@ -66,6 +66,9 @@ final class StopSchedule {
     /** Whether all nodes are without a storage and stop with leave(), so that the nodes that stay must get all rights. */
     private final boolean allLeave;
 
+    /** Whether the nodes retire unused identities at once, so that their successors adopt retired ones. */
+    private final boolean retiresUnused;
+
     private long counted;
 
     /** The wall clock at the start, plus the time that it has skipped. */
@@ -75,6 +78,7 @@ final class StopSchedule {
         random = new SplittableRandom(seed);
         this.deployment = deployment;
         this.handsOver = handsOver;
+        retiresUnused = seed % 2 == 1;
         allLeave = random.nextBoolean();
         cluster = new SimulatedCluster<>(random.nextLong(), this::open);
         if (random.nextBoolean()) {
@@ -374,5 +378,8 @@ final class StopSchedule {
         assertTrue(
                 cluster.runUntil(() -> stopping.stream().noneMatch(node -> node.up), beforeLimit),
                 "a node waits for the limit");
+        for (int review = 0; retiresUnused && review < 2; review++) { // the first review only notes the time
+            running.forEach(node -> node.replica.retireUnused(Duration.ZERO));
+        }
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.crdt4j.net.node.GossipNode;
@@ -50,6 +51,24 @@ final class OlderPeerConfirmsTest {
             assertEquals(new TreeSet<>(orders.snapshot()) + " 20", older.sold());
             assertEquals(0, node.unconfirmedAtClose());
             assertEquals(0, older.refusals());
+        } finally {
+            older.stop();
+        }
+    }
+
+    /* It has announced that it waits for data, and does not say when it has them. */
+    @ParameterizedTest
+    @LiveReleases
+    void readsCountIt_ifItHasJoinedLater(ReleasedVersion release, @TempDir Path directory) throws Exception {
+        AnyNode older = release.start(AnyNode.class, NodeProgram.class);
+        try (Replica replica = Replica.builder("newer").open();
+                GossipNode node = GossipNode.builder(replica).start()) {
+            replica.<String>set("orders").add("first");
+            older.start(directory, "older", List.of(node.address().toString()));
+            older.sell("second");
+            node.catchUp(1, TIMEOUT).join();
+            assertEquals(
+                    Set.of("first", "second"), replica.<String>set("orders").snapshot());
         } finally {
             older.stop();
         }

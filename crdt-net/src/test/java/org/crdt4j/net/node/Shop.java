@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.transport.InMemoryNetwork;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedBoundedCounter;
+import org.crdt4j.replica.TakeResult;
+
+/**
+ * A shop of three pods without disks, which uses only what the manual shows. Each day it gets exactly the stock that its customers will order,
+ * and all pods are replaced while they sell. The clocks of the replicas skip the nights, and the timers of the nodes are shortened.
+ */
+final class Shop implements AutoCloseable {
+    private static final Duration TIMEOUT = LiveNodes.TIMEOUT;
+    private static final int PODS = 3;
+    private static final int THREADS = 16;
+
+    /** Each thread sells one item and then two. */
+    private static final int ITEMS_OF_A_RUSH = 3 * THREADS;
+
+    /** The characters of a read token, the bytes of a digest, and the bytes that the cluster sends for a confirmed write. */
+    record Sizes(long token, long digest, long confirmedWrite) {}
+
+    private final Random random;
+    private final InMemoryNetwork network;
+    private final List<Pod> pods = new ArrayList<>();
+    private final AtomicLong day = new AtomicLong();
+    private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong shipped = new AtomicLong();
+    private long delivered;
+    private int started;
+
+    private final class Pod {
+        final Replica replica = Replica.builder("pod-" + started++)
+                .time(() -> Instant.now().plus(Duration.ofDays(day.get())))
+                .open();
+        final ReplicatedBoundedCounter stock = replica.boundedCounter("stock");
+        final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        final List<Future<?>> requests = new ArrayList<>();
+        final GossipNode node = GossipNode.builder(replica)
+                .transport(network.transport())
+                .seeds(pods.stream().map(pod -> pod.node.address().toString()).toList())
+                .timers(LiveNodes.PATIENT.withProbe(Duration.ofMillis(100), Duration.ofHours(1)))
+                .interval(Duration.ofMillis(100))
+                .retireAfter(Duration.ofSeconds(1))
+                .start();
+
+        void rush() {
+            for (int thread = 0; thread < THREADS; thread++) {
+                requests.add(threads.submit(() -> {
+                    sell(1);
+                    sell(2);
+                    return null;
+                }));
+            }
+        }
+
+        private void sell(int items) throws InterruptedException {
+            assertEquals(TakeResult.TAKEN, stock.take(items, TIMEOUT), () -> "day " + day + ": " + stock.rights());
+            taken.addAndGet(items);
+            node.confirm(1, TIMEOUT).join();
+            shipped.addAndGet(items);
+        }
+
+        void finishRequests() throws Exception {
+            for (Future<?> request : requests) {
+                request.get();
+            }
+            requests.clear();
+        }
+
+        void kill() {
+            node.links().cutAll();
+            threads.shutdownNow();
+            replica.close();
+            node.close();
+        }
+    }
+
+    Shop(long seed) throws InterruptedException {
+        random = new Random(seed);
+        network = new InMemoryNetwork(new Random(seed));
+        while (pods.size() < PODS) {
+            start();
+        }
+    }
+
+    /* Some pods write at their start, and so cannot take over an identity. */
+    private Pod start() throws InterruptedException {
+        Pod pod = new Pod();
+        pods.add(pod);
+        if (random.nextInt(3) == 0) {
+            pod.replica.counter("visits").increment();
+        }
+        assertTrue(pod.node.awaitData(TIMEOUT));
+        return pod;
+    }
+
+    void runDay(boolean hasKill) throws Exception {
+        day.incrementAndGet();
+        Pod store = pods.get(random.nextInt(PODS));
+        long delivery = 2L * PODS * ITEMS_OF_A_RUSH - store.stock.value();
+        store.node
+                .confirm(PODS - 1, TIMEOUT, () -> store.stock.increment(delivery))
+                .join();
+        delivered += delivery;
+        pods.forEach(Pod::rush);
+        if (hasKill) {
+            kill(pods.remove(random.nextInt(PODS)));
+            start();
+        }
+        for (Pod old : List.copyOf(pods)) {
+            start().rush();
+            old.finishRequests();
+            old.threads.shutdown();
+            old.node.leave();
+            old.replica.close();
+            pods.remove(old);
+            assertEquals(0, old.node.unconfirmedAtClose());
+        }
+        for (Pod pod : pods) {
+            pod.finishRequests();
+        }
+        checkBooks();
+    }
+
+    private void kill(Pod victim) throws InterruptedException {
+        Pod office = pods.get(0);
+        ReplicaId id = victim.node.members().stream()
+                .filter(member -> member.name().equals(victim.replica.name()))
+                .findFirst()
+                .orElseThrow()
+                .id();
+        victim.kill();
+        assertTrue(victim.threads.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+        await(() -> pods.stream()
+                .flatMap(pod -> pod.node.members().stream())
+                .noneMatch(member -> member.id().equals(id) && member.state().isPresent()));
+        office.node.catchUp(pods.size() - 1, TIMEOUT).join();
+        office.node.retire(id);
+        office.replica.reclaimRights(id);
+    }
+
+    /* A sale of a killed pod that was not confirmed may or may not count. */
+    private void checkBooks() throws InterruptedException {
+        for (Pod pod : pods) {
+            pod.node.catchUp(PODS - 1, TIMEOUT).join();
+            long sold = delivered - pod.stock.value();
+            assertTrue(shipped.get() <= sold && sold <= taken.get(), () -> sold + " sold, " + shipped + " shipped");
+            shipped.set(sold);
+            taken.set(sold);
+            assertEquals(Map.of(), pod.stock.overdrafts());
+            assertEquals(TakeResult.SOLD_OUT, pod.stock.take(pod.stock.value() + 1, TIMEOUT));
+        }
+    }
+
+    /** Waits until the versions have only the running pods, and measures. */
+    Sizes sizes() {
+        await(() -> pods.stream().allMatch(pod -> pod.replica.version().size() <= PODS));
+        Pod pod = pods.get(0);
+        long[] writes = new long[41];
+        for (int write = 0; write < writes.length; write++) {
+            long before = bytesSent();
+            pod.node
+                    .confirm(
+                            PODS - 1,
+                            TIMEOUT,
+                            () -> pod.replica.counter("visits").increment())
+                    .join();
+            writes[write] = bytesSent() - before;
+        }
+        Arrays.sort(writes); // some writes coincide with digests and pings
+        return new Sizes(
+                pod.replica.readToken().toText().length(), pod.replica.digest().length, writes[writes.length / 4]);
+    }
+
+    private long bytesSent() {
+        return pods.stream().mapToLong(pod -> pod.node.stats().bytesOut()).sum();
+    }
+
+    private void await(BooleanSupplier condition) {
+        Pod pod = pods.get(0);
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertTrue(
+                    System.nanoTime() < end,
+                    () -> "day " + day + ": " + pod.replica.version() + " " + pod.node.members());
+            pod.node.awaitPeers(Integer.MAX_VALUE, Duration.ofMillis(10));
+        }
+    }
+
+    @Override
+    public void close() {
+        pods.forEach(Pod::kill);
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A {@link Shop} refuses no sale, sells nothing twice, and stays as small as it was after a week. */
+@Tag("slow")
+@Timeout(value = 1500, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class ShopTest {
+    private static final int WEEK = 7;
+
+    /** The numbers of events get more digits, which takes less room than one more identity. */
+    private static final int FURTHER_DIGITS = 9;
+
+    @Test
+    void twoWeeks() throws Exception {
+        run(2 * WEEK);
+    }
+
+    @Test
+    @Tag("long")
+    void year() throws Exception {
+        run(365);
+    }
+
+    private static void run(int days) throws Exception {
+        long seed = Long.getLong("crdt4j.seed", 1);
+        System.out.println("The shop runs with the seed " + seed);
+        try (Shop shop = new Shop(seed)) {
+            Shop.Sizes early = runDays(shop, WEEK);
+            Shop.Sizes late = runDays(shop, days - WEEK);
+            String sizes = early + " after a week, and " + late + " after " + days + " days";
+            System.out.println(sizes);
+            assertTrue(late.token() <= early.token() + FURTHER_DIGITS, sizes);
+            assertTrue(late.digest() <= early.digest() + FURTHER_DIGITS, sizes);
+            assertTrue(late.confirmedWrite() <= early.confirmedWrite() + 4 * FURTHER_DIGITS, sizes); // four receipts
+        }
+    }
+
+    private static Shop.Sizes runDays(Shop shop, int days) throws Exception {
+        for (int day = 0; day < days; day++) {
+            shop.runDay(day % WEEK == 3);
+        }
+        return shop.sizes();
+    }
+}
