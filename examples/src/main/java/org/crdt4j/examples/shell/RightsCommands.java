@@ -35,8 +35,9 @@ record RightsCommands(Replica replica, GossipNode node, Consumer<String> out) {
         if (owner.equals(replica.id())) {
             return "this replica";
         }
+        ReplicaId holder = replica.succession().holderOf(owner);
         return node.members().stream()
-                .filter(member -> member.id().equals(owner))
+                .filter(member -> member.id().equals(holder))
                 .map(member -> member.name() + ", " + member.state())
                 .findFirst()
                 .orElse("no member");
@@ -50,11 +51,16 @@ record RightsCommands(Replica replica, GossipNode node, Consumer<String> out) {
                 .filter(member -> PrintableText.escape(member.name()).equals(who)
                         && !member.state().isPresent())
                 .forEach(member -> gone.add(member.id()));
-        identity(who).ifPresent(gone::add);
+        Optional<ReplicaId> named = identity(who);
+        named.ifPresent(gone::add);
         if (gone.isEmpty()) {
             throw new ShellException("no departed member is called " + who + "; rights NAME lists identities");
         }
-        if (members.stream().anyMatch(member -> member.state().isPresent() && gone.contains(member.id()))) {
+        if (members.stream()
+                .anyMatch(member -> member.state().isPresent()
+                        && (gone.contains(member.id())
+                                || named.filter(id -> replica.succession().isUsedBy(id, member.id()))
+                                        .isPresent()))) {
             throw new ShellException(who + " is a live member: it can transfer its rights itself");
         }
         Map<String, BigInteger> taken = new TreeMap<>();

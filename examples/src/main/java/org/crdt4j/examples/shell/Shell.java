@@ -173,8 +173,9 @@ final class Shell implements AutoCloseable {
     /* Departed members are removed from the list after a while; the version in stats still has their identity. */
     private void retire(String who) throws ShellException {
         List<ReplicaId> gone = new ArrayList<>(node.members().stream()
-                .filter(member -> PrintableText.escape(member.name()).equals(who)
-                        && !member.state().isPresent())
+                .filter(member -> member.id().toString().equals(who)
+                        || (PrintableText.escape(member.name()).equals(who)
+                                && !member.state().isPresent()))
                 .map(MemberStatus::id)
                 .toList());
         replica.version().origins().stream()

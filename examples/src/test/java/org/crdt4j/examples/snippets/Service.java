@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
@@ -17,6 +18,9 @@ public class Service {
             replica.close();
         });
         Runtime.getRuntime().addShutdownHook(end); // runs at SIGTERM and Ctrl-C
+        while (!node.awaitData(Duration.ofSeconds(10)) && !node.isClosed()) { // before the first request
+            System.out.println("eu waits for the data of its cluster");
+        }
         System.out.println("eu listens on " + node.address());
         new CountDownLatch(1).await(); // without it the process would end here
         // end

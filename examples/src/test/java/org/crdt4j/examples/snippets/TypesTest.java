@@ -73,10 +73,11 @@ final class TypesTest {
         dublin.boundedCounter("seats").increment(10); // Dublin has the rights to all ten
 
         ReplicatedBoundedCounter seats = madrid.boundedCounter("seats");
-        if (seats.requestRights(2, Duration.ofSeconds(5))) { // Dublin transfers two
-            seats.decrement(2);
+        switch (seats.take(2, Duration.ofSeconds(5))) { // Dublin transfers two
+            case TAKEN -> System.out.println(seats.value() + " left"); // 8 left
+            case SOLD_OUT -> System.out.println("sold out");
+            case TIMED_OUT -> System.out.println("please try again");
         }
-        System.out.println(seats.value() + " left"); // 8 left
         // end
         Map<String, BigInteger> taken = madrid.reclaimRights(dublin.id()); // Dublin is gone
         System.out.println(taken); // {seats=8}
