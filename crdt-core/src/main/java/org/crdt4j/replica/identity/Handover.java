@@ -260,7 +260,7 @@ public final class Handover implements Upkeep {
     public boolean lend(ReplicaId identity, Runnable taking) {
         List<Turn> turns = handedOver.elements();
         Optional<Turn> kept = turns.stream()
-                .filter(turn -> turn.identity.equals(identity) && isFree(turn, turns))
+                .filter(turn -> turn.identity.equals(identity) && mayBeMine(turn.owner) && isFree(turn, turns))
                 .findFirst();
         long before = state.identity().lastEvent();
         kept.ifPresent(turn -> {

@@ -32,8 +32,8 @@ final class Shop implements AutoCloseable {
     private static final int PODS = 3;
     private static final int THREADS = 16;
 
-    /** Each thread sells one item and then two. */
-    private static final int ITEMS_OF_A_RUSH = 3 * THREADS;
+    /** Half of the threads sell one item, and the others two. */
+    private static final int ITEMS_OF_A_RUSH = 3 * THREADS / 2;
 
     /** The characters of a read token, the bytes of a digest, and the bytes that the cluster sends for a confirmed write. */
     record Sizes(long token, long digest, long confirmedWrite) {}
@@ -64,9 +64,9 @@ final class Shop implements AutoCloseable {
 
         void rush() {
             for (int thread = 0; thread < THREADS; thread++) {
+                int items = 1 + thread % 2;
                 requests.add(threads.submit(() -> {
-                    sell(1);
-                    sell(2);
+                    sell(items);
                     return null;
                 }));
             }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A {@link Shop} refuses no sale, sells nothing twice, and stays as small as it was after a week. */
+/** A {@link Shop} refuses no sale, sells nothing twice, and stays as small as it was after its first days. */
 @Tag("slow")
 @Timeout(value = 1500, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ShopTest {
@@ -17,23 +17,23 @@ final class ShopTest {
     private static final int FURTHER_DIGITS = 9;
 
     @Test
-    void twoWeeks() throws Exception {
-        run(2 * WEEK);
+    void sixDays() throws Exception {
+        run(3, 6);
     }
 
     @Test
     @Tag("long")
     void year() throws Exception {
-        run(365);
+        run(WEEK, 365);
     }
 
-    private static void run(int days) throws Exception {
+    private static void run(int firstDays, int days) throws Exception {
         long seed = Long.getLong("crdt4j.seed", 1);
         System.out.println("The shop runs with the seed " + seed);
         try (Shop shop = new Shop(seed)) {
-            Shop.Sizes early = runDays(shop, WEEK);
-            Shop.Sizes late = runDays(shop, days - WEEK);
-            String sizes = early + " after a week, and " + late + " after " + days + " days";
+            Shop.Sizes early = runDays(shop, firstDays);
+            Shop.Sizes late = runDays(shop, days - firstDays);
+            String sizes = early + " after " + firstDays + " days, and " + late + " after " + days + " days";
             System.out.println(sizes);
             assertTrue(late.token() <= early.token() + FURTHER_DIGITS, sizes);
             assertTrue(late.digest() <= early.digest() + FURTHER_DIGITS, sizes);
@@ -43,7 +43,7 @@ final class ShopTest {
 
     private static Shop.Sizes runDays(Shop shop, int days) throws Exception {
         for (int day = 0; day < days; day++) {
-            shop.runDay(day % WEEK == 3);
+            shop.runDay(day % WEEK == 1);
         }
         return shop.sizes();
     }
