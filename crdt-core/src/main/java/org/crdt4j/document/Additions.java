@@ -15,15 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Additions {
 
-    /* the limit of the JVM for the parameters of a constructor */
-    private static final int MAX_COMPONENTS = 255;
-
     /* whether the edits add a nested document again, by its path; other documents get a dot if they have none */
     private final Map<List<String>, Boolean> nested = new HashMap<>();
 
     /* null unless the edits leave only a part of the outermost record */
     private @Nullable Supplier<Optional<Field>> witnessSearch;
     private Optional<Field> witness = Optional.empty();
+    private boolean hasNestedEdit;
+    private boolean followsDeletion;
     private int updates;
 
     void ofNested(List<Place> places, boolean isAdded) {
@@ -35,20 +34,31 @@ final class Additions {
         witnessSearch = search;
     }
 
+    /** Keeps the edits from adding any field of the outermost record, which has been deleted. */
+    void ofDeletedRecord() {
+        followsDeletion = true;
+    }
+
     /** Returns the number of edits so far that outlast a concurrent removal. */
     int updates() {
         return updates;
     }
 
-    /** Returns the field that has to show a concurrent deletion, because the edits have added other fields. */
-    Optional<Field> witness() {
-        return witness;
+    /** Returns the field that has to show a concurrent deletion, because the edits have added other fields or changed nested parts. */
+    Optional<Field> witnessIn(Document root, boolean hasOtherMark) {
+        return witness.isEmpty() && hasNestedEdit && !hasOtherMark && witnessSearch != null
+                ? Deletions.witnessIn(root).or(witnessSearch)
+                : witness;
     }
 
     /** Returns the role of the dots that an edit gives to the field at a level of its path, or null if it gives none. */
     @Nullable
     KeyRole next(Document parent, Field field, List<String> path, int level, boolean isTouch) {
         updates++;
+        hasNestedEdit |= level > 0;
+        if (followsDeletion && level == 0) {
+            return null;
+        }
         boolean isAdded = !parent.hasDot(field);
         if (level < path.size() - 1) {
             isAdded = nested.isEmpty() ? isAdded : nested.getOrDefault(path.subList(0, level + 1), isAdded);
@@ -66,9 +76,6 @@ final class Additions {
     /* The edit of a single item does not know the outermost record. That stays whole if it has no register to lose. */
     private static boolean isListOfWholeRecord(Document root, List<String> path) {
         return path.get(1).equals(StoredItems.ORDER.name())
-                && root.keys().stream()
-                        .limit(MAX_COMPONENTS)
-                        .noneMatch(field -> field.kind().isRegister()
-                                && !root.field(field).orElseThrow().isVacant());
+                && Deletions.witnessIn(root).isEmpty();
     }
 }

@@ -78,6 +78,14 @@ record Advice(Class<?> owner, String subject) {
                         + " hiddenParts of the document for the places and the reasons");
     }
 
+    /** Logs that a record stays deleted although a changed copy of it was written. */
+    void onLateChange() {
+        once(
+                "late change",
+                "was saved with write(before, after) after its document had been deleted, and stays deleted. To create the record"
+                        + " again, call write(record)");
+    }
+
     /** Logs that a value which could merge is stored whole, because the type of its component is not known. */
     void onUnknownType(Object value) {
         if (value instanceof Collection || value instanceof Map || RecordType.describes(value.getClass())) {

@@ -130,6 +130,14 @@ final class Component {
         return field;
     }
 
+    Advice advice() {
+        return advice;
+    }
+
+    boolean isDeclaredAsAdded() {
+        return history.whereAbsent() != null;
+    }
+
     Merging merging() {
         return merging;
     }
@@ -342,6 +350,13 @@ final class Component {
         return content(get(record));
     }
 
+    /** Returns whether this is a register or a required record for which a record has a value to store. */
+    boolean hasValueIn(Object record) {
+        Object value = contentIn(record);
+        return value != null
+                && (kind == Kind.MULTI_VALUE ? !isEmpty(value) : kind == Kind.REGISTER || isRequiredRecord());
+    }
+
     /** Adds the edits that change this component to its value in a record, which is stored under one of some paths. */
     void compare(
             List<List<String>> paths,
@@ -473,10 +488,14 @@ final class Component {
      * creates the document, whose record would otherwise lack it. Releases up to 0.3.0 cannot read a stored null.
      */
     private void writeDefault(List<Place> places, Object value, Object record, WritePlan plan) {
+        if (plan.purpose == WritePlan.Purpose.LATE_CHANGE
+                && places.get(0).names().size() == 1) {
+            return;
+        }
         Object content = content(value);
         boolean isDefault = content != null
                 && (Contents.areSame(value, whereAbsent != null ? whereAbsent : orElse)
-                        || (plan.purpose != WritePlan.Purpose.TRIAL && (plan.root.isVacant() || plan.isCurrent())));
+                        || (plan.purpose != WritePlan.Purpose.TRIAL && (plan.createsDocument() || plan.isCurrent())));
         boolean mayBeComputed = hasOtherKotlinDefault(record, 0); // the next read could then give another value
         if ((isDefault && !hasOtherKind(places)) || mayBeComputed) {
             Object stored = content == null ? FieldForm.NULL : field.form().stored(content);

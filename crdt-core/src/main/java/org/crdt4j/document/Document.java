@@ -202,6 +202,20 @@ public final class Document
         return bound(policy).hasMutableRecords();
     }
 
+    /** Returns whether this document has a field, and is not the part of a record that a deletion has left. Runs no constructor. */
+    @InternalApi
+    public boolean exists() {
+        return showsDeletion()
+                ? keptReads().mapping() instanceof Policy<?> used && new Remainders(used).hasAllRegisters(List.of(this))
+                : !isVacant();
+    }
+
+    /** Returns whether all fields are left from edits of a record beside its deletion. */
+    @InternalApi
+    public boolean showsDeletion() {
+        return Deletions.isDeleted(this);
+    }
+
     private boolean lacksRecord(Policy<?> policy) {
         return isVacant() || new OutermostRecord(this, policy).isRemoved();
     }
@@ -209,9 +223,7 @@ public final class Document
     /** Returns the nested records and the items that reading leaves out, each with its reason. A cause is what a constructor has thrown. */
     @InternalApi
     public Map<Path, IllegalStateException> hiddenParts(Policy<?> policy) {
-        return Remainders.isDeleted(this) && lacksRecord(policy)
-                ? Map.of()
-                : HiddenParts.reasonsIn(bound(policy), this);
+        return !hasWrittenField() && lacksRecord(policy) ? Map.of() : HiddenParts.reasonsIn(bound(policy), this);
     }
 
     /**
@@ -221,11 +233,21 @@ public final class Document
      */
     @InternalApi
     public <T> void updateAny(Class<T> type, UnaryOperator<T> change, BiConsumer<T, T> check) {
-        Policy<?> policy = bound(Policy.ofAny(type));
-        T before = readAny(type);
-        T after = change.apply(type.cast(MutableRecords.copyOf(policy, before)));
+        updateAny(Policy.ofAny(type), change, check);
+    }
+
+    /** Like the other form, for the record of a policy. */
+    @InternalApi
+    @SuppressWarnings("ReferenceEquality") // a change that returns its argument creates no record
+    public <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAny(
+            Policy<?> policy, UnaryOperator<T> change, BiConsumer<T, T> check) {
+        OutermostRecord stored = new OutermostRecord(this, policy);
+        Read read = stored.read();
+        T before = cast(read.orThrow());
+        T argument = cast(MutableRecords.copyOf(bound(policy), before));
+        T after = change.apply(argument);
         check.accept(before, after);
-        writeAny(before, after);
+        return stored.write(Purpose.UPDATE, read, after == argument && read.is(after) ? before : after);
     }
 
     /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
@@ -357,9 +379,7 @@ public final class Document
      */
     public <R extends Record> Causal<DotMap<Field, KeyStore<FieldStore>>> update(
             Class<R> type, UnaryOperator<R> change) {
-        Policy<R> policy = Policy.of(type);
-        R before = read(policy);
-        return write(policy, before, change.apply(before));
+        return updateAny(Policy.of(type), change, (before, after) -> {});
     }
 
     /** Logs once for each class if a value that is stored outside documents has annotations that only work in a document. */
@@ -423,6 +443,15 @@ public final class Document
         return role.isIn(store().get(field));
     }
 
+    /* Returns whether a field is neither empty nor a note. */
+    boolean hasContent(Field field) {
+        return !Copies.isNote(field) && !readKey(field, FieldObject::isVacant).orElse(true);
+    }
+
+    long firstWrittenEvent(Field field) {
+        return KeyRole.WRITTEN.firstIn(store().get(field));
+    }
+
     boolean hasWrittenField() {
         for (Field field : store().keys()) {
             if (has(field, KeyRole.WRITTEN)) {
@@ -468,7 +497,7 @@ public final class Document
         });
     }
 
-    private Causal<DotMap<Field, KeyStore<FieldStore>>> change(
+    Causal<DotMap<Field, KeyStore<FieldStore>>> change(
             Field field, @Nullable KeyRole role, Consumer<CausalCrdt<?, ?>> mutators) {
         Consumer<FieldObject<?, ?, ?>> change = object -> object.update(mutators);
         return role == null ? editKey(field, change) : markKey(field, role, change);
@@ -488,18 +517,7 @@ public final class Document
     Causal<DotMap<Field, KeyStore<FieldStore>>> removeAt(List<String> names, Set<Kind> kinds) {
         String name = names.get(0);
         if (names.size() == 1) {
-            return inOneDelta(() -> {
-                boolean wasWritten = kinds.stream().anyMatch(kind -> has(new Field(name, kind), KeyRole.WRITTEN));
-                kinds.forEach(kind -> removeKey(new Field(name, kind)));
-                if (wasWritten && !hasWrittenField()) { // the removal of one field must not look like a deletion
-                    keys().stream()
-                            .filter(field -> hasDot(field)
-                                    || (field.kind() != Kind.DOCUMENT && !Presence.isOnlyWitness(this, field)))
-                            .sorted()
-                            .findFirst()
-                            .ifPresent(field -> updateField(field, live -> {}));
-                }
-            });
+            return inOneDelta(() -> kinds.forEach(kind -> removeKey(new Field(name, kind))));
         }
         List<String> below = names.subList(1, names.size());
         return reduceKey(
@@ -533,6 +551,17 @@ public final class Document
         return updateKey(field, object -> object.update(mutators));
     }
 
+    /** Removes the fields that an earlier version of this document lacks. If that version was deleted, so is this one. */
+    @InternalApi
+    public void keepOnlyFieldsOf(Document earlier) {
+        frozenStore().keys().stream()
+                .filter(field -> field.equals(Deletions.NOT_DELETED)
+                        ? !earlier.exists()
+                        : hasKey(field) && !earlier.hasKey(field))
+                .sorted()
+                .forEach(this::removeKey);
+    }
+
     /**
      * Like {@link #updateField}, for changes that give a field the content that it has in an earlier version of this document. What was
      * the remainder of a removed document there is one here too.
@@ -540,7 +569,7 @@ public final class Document
     @InternalApi
     public void restoreField(Field field, Document earlier, Consumer<CausalCrdt<?, ?>> mutators) {
         boolean isNested = field.kind() == Kind.DOCUMENT;
-        boolean wasDeleted = earlier.hasOwnDot == null && Remainders.isDeleted(earlier);
+        boolean wasDeleted = earlier.hasOwnDot == null && Deletions.isDeleted(earlier);
         boolean wasRemainder = wasDeleted || (isNested && !earlier.hasDot(field));
         if (wasRemainder && hasDot(field)) {
             removeKey(field);
@@ -562,7 +591,7 @@ public final class Document
     @InternalApi
     public boolean hasRemaindersOf(Document other, Field field) {
         if (other.hasOwnDot == null
-                && (Remainders.isDeleted(other) ? has(field, KeyRole.WRITTEN) : Remainders.isDeleted(this))) {
+                && (Deletions.isDeleted(other) ? has(field, KeyRole.WRITTEN) : Deletions.isDeleted(this))) {
             return false;
         }
         return field.kind() != Kind.DOCUMENT
@@ -648,6 +677,12 @@ public final class Document
                 && child.content() instanceof DotMap<?, ?> fields
                 && !fields.containsKey(StoredItems.ORDER)
                 && !fields.containsKey(StoredItems.ADDED);
+    }
+
+    @InternalApi
+    @Override
+    protected boolean keepsTraces(Field field) {
+        return field.equals(Deletions.NOT_DELETED) && !hasWrittenField() && !isVacant();
     }
 
     /* The order marks a list. It has to outlast a removal of the list as long as any edit of an item does. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +45,9 @@ final class EarlyNames {
             Place link = links.get(field.name());
             shown.put(
                     link == null ? field : new Field(link.lastName(), field.kind()),
-                    field.kind() == Kind.DOCUMENT ? shown(root, below(path, field.name()), (Map<?, ?>) value) : value);
+                    field.kind() == Kind.DOCUMENT
+                            ? shown(root, Place.extended(path, field.name()), (Map<?, ?>) value)
+                            : value);
         });
         for (Place link : links.values()) { // of a register and its copy, either can be out of date
             shown.compute(new Field(link.lastName(), Kind.REGISTER), (field, any) -> {
@@ -83,7 +84,7 @@ final class EarlyNames {
         for (Object key : fields) {
             String name = Copies.notedBy((Field) key);
             if (name != null && isEarly(root.declaredChanges(), name)) {
-                Place place = Place.named(root, below(path, name), path.size() + 1);
+                Place place = Place.named(root, Place.extended(path, name), path.size() + 1);
                 Place original = Copies.originalOf(place);
                 String first = original != null ? original.lastName() : Copies.onlyNameOf(place);
                 if (first != null && (original != null || place.kinds().isEmpty())) {
@@ -92,11 +93,5 @@ final class EarlyNames {
             }
         }
         return links;
-    }
-
-    private static List<String> below(List<String> path, String name) {
-        List<String> longer = new ArrayList<>(path);
-        longer.add(name);
-        return longer;
     }
 }

@@ -153,6 +153,13 @@ final class FieldForm {
                 : valueOfAll(Place.liveAt(places, kind), name, depth);
     }
 
+    boolean reads(Kind stored) {
+        return stored == kind
+                || (compound instanceof ListForm
+                        ? ListForm.FORMER_KINDS.contains(stored)
+                        : compound != null && stored == Kind.REGISTER);
+    }
+
     boolean isIn(List<Document> documents, List<String> names) {
         return !storedIn(documents, names, kind).isEmpty();
     }

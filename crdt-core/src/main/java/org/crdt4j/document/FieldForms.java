@@ -141,7 +141,10 @@ record FieldForms(Advice advice, @Nullable Policy<?> nested, DeclaredChanges cha
             values = type == Map.class && isWrittenOut ? mapOf(kind, value, merging) : valueOfMap(value, merging);
         }
         return new FieldForm(
-                Kind.DOCUMENT, ValueForm.of(map, changes), null, new MapForm(keys, values, kind == MapKind.QUANTITIES));
+                Kind.DOCUMENT,
+                ValueForm.of(map, changes),
+                null,
+                new MapForm(keys, values, kind == MapKind.QUANTITIES, advice));
     }
 
     private FieldForm valueOfMap(Type value, Merging merging) {

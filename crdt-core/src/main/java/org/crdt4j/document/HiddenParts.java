@@ -6,12 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.crdt4j.map.KeptReads;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the outermost nested records and items that a record leaves out. Takes time for the whole document. */
+/** Finds the outermost nested records and items that a record leaves out, and its {@link UnreadFields}. Takes time for the whole document. */
 final class HiddenParts {
 
     private record Part(List<Place> places, Policy<?> policy, Read read, boolean isItem) {
@@ -26,6 +28,7 @@ final class HiddenParts {
 
     private final Document root;
     private final List<Part> found = new ArrayList<>();
+    private final Map<Path, IllegalStateException> unread = new LinkedHashMap<>();
 
     private HiddenParts(List<Component> components, Document root) {
         this.root = root;
@@ -34,8 +37,10 @@ final class HiddenParts {
 
     /** Returns the reason of each part, except for removed items. Only a refusal has a cause. */
     static Map<Path, IllegalStateException> reasonsIn(Policy<?> policy, Document root) {
-        Map<Path, IllegalStateException> reasons = new LinkedHashMap<>();
-        for (Part part : new HiddenParts(policy.components(), root).found) {
+        HiddenParts parts = new HiddenParts(policy.components(), root);
+        parts.addUnread(List.of(List.of()), (document, field) -> UnreadFields.inRecord(policy, document, field));
+        Map<Path, IllegalStateException> reasons = parts.unread;
+        for (Part part : parts.found) {
             if (part.read instanceof Read.Refused refused) {
                 reasons.put(part.path(), refused.reason());
             } else if (!part.isItem) {
@@ -89,10 +94,12 @@ final class HiddenParts {
         List<Document> documents = Place.documentsAt(root, paths);
         MapForm entries = form.entries();
         if (entries != null) {
+            addUnread(paths, (document, field) -> UnreadFields.inMap(entries, document, field));
             for (Object key : entries.keysIn(documents, names.get(0))) {
                 inField(entries.values(), paths, entries.keys().namesOf(key), read -> read.orNull() == null);
             }
         } else if (form.compound() instanceof ListForm list) {
+            addUnread(paths, (document, field) -> UnreadFields.inList(list, document, field));
             places.forEach(place -> place.live(Kind.DOCUMENT)
                     .ifPresent(items -> inList(list.item().nested(), place, (Document) items)));
         } else if (!documents.isEmpty()) {
@@ -118,7 +125,23 @@ final class HiddenParts {
         if (isHidden) {
             found.add(part);
         } else {
+            addUnread(
+                    Place.pathsOf(part.places),
+                    (document, field) -> UnreadFields.inRecord(part.policy, document, field));
             inRecord(part.policy.components(), Place.pathsOf(part.places));
+        }
+    }
+
+    private void addUnread(List<List<String>> paths, BiFunction<Document, Field, Optional<String>> reasons) {
+        for (List<String> path : paths) {
+            for (Document document : Place.documentsAt(root, List.of(path))) {
+                for (Field field : document.frozenStore().keys()) {
+                    reasons.apply(document, field)
+                            .ifPresent(reason -> unread.put(
+                                    new Path(Place.extended(path, field.name()), field.kind()),
+                                    new IllegalStateException(reason)));
+                }
+            }
         }
     }
 }

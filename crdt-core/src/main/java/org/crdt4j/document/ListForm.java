@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ListForm(FieldForm item, String id, Advice advice) implements CompoundForm, KeptReads.Reader<Field, KeptItems> {
 
-    private static final List<Kind> FORMER_KINDS = List.of(Kind.MOVABLE_LIST, Kind.LIST, Kind.REGISTER);
+    static final List<Kind> FORMER_KINDS = List.of(Kind.MOVABLE_LIST, Kind.LIST, Kind.REGISTER);
 
     /** Looks up the id on each use, since the item's record may be the one that is being mapped when this form is created. */
     ItemForm items() {
@@ -97,10 +97,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
                 }
             }
             if (items.isEmpty() && list.field(StoredItems.ORDER).isEmpty()) {
-                advice.once(
-                        "no list",
-                        "does not show what a document holds under its name, such as the entries of a map: give a component"
-                                + " another name when its class changes");
+                list.keys().forEach(field -> UnreadFields.inList(this, list, field));
             }
         }
         return items;

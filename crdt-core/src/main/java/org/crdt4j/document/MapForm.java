@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param keys the form of the keys
  * @param values the form of the fields
  * @param isQuantities whether the values are counters, of which only the positive ones are shown
+ * @param advice logs about the component
  */
-record MapForm(KeyForm keys, FieldForm values, boolean isQuantities)
+record MapForm(KeyForm keys, FieldForm values, boolean isQuantities, Advice advice)
         implements KeptReads.Reader<Field, Map<Object, Object>> {
 
     /** Returns the entries in the order of their keys, which is the same at all replicas. Refused records are left out. */
@@ -86,7 +87,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities)
         Set<Object> present = new TreeSet<>(keys.order());
         for (Document document : documents) {
             for (Field field : document.keys()) {
-                if (field.kind() == values.kind() || values.compound() != null) {
+                if (UnreadFields.inMap(this, document, field).isEmpty() && values.reads(field.kind())) {
                     keys.keyOf(field.name(), where).ifPresent(present::add);
                 }
             }

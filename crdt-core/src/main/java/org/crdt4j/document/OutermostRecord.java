@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.DotMap;
@@ -21,6 +22,10 @@ final class OutermostRecord {
         this.root = root;
         policy = root.bound(unbound);
         rule = new Remainders(policy);
+        if (!(root.keptReads().mapping() instanceof Policy<?> used)
+                || used.components().size() < policy.components().size()) {
+            root.keptReads().setMapping(policy); // a class with fewer components may take a part for the whole record
+        }
     }
 
     /** Returns the record. An absent one is read like a document without fields. */
@@ -41,42 +46,57 @@ final class OutermostRecord {
         return rule.ofDocument(root) == Read.None.REMOVED;
     }
 
+    @SuppressWarnings("ReferenceEquality") // another instance is a first record, even if it has only defaults
     Causal<DotMap<Field, KeyStore<FieldStore>>> write(WritePlan.Purpose purpose, Read before, Object after) {
         WritePlan plan = new WritePlan(root, purpose);
         boolean replaces = purpose == WritePlan.Purpose.REPLACEMENT;
-        if (!replaces && before.is(after)) {
+        boolean isFirst =
+                purpose != WritePlan.Purpose.TRIAL && before.orNull() != after && root.isVacant() && !root.wasEmptied();
+        if (!replaces && !isFirst && before.is(after)) {
             policy.compare(ROOT, before, after, plan.part()); // this only checks the record
             return plan.run();
         }
         /* What an expiry has left is no deleted record, and the rest of it may still be written back. */
-        if (!root.isVacant() && (replaces || (Remainders.isDeleted(root) && !root.hasExpired())) && isRemoved()) {
+        boolean isDeleted = Deletions.isPossible(root)
+                && (root.wasEmptied() || (root.showsDeletion() && isRemoved()))
+                && !root.hasExpired();
+        if (isDeleted
+                && purpose == WritePlan.Purpose.CHANGE
+                && !policy.absent(1).is(before.orNull())) {
+            return lateChange(before, after).run();
+        }
+        if (!root.isVacant() && (isDeleted || (replaces && isRemoved()))) {
             plan.afterRemoval(root::clear, rest -> compare(before, after, rest));
             return plan.run();
         }
         if (before instanceof Read.Refused hidden && new NeededValues(policy).lacksProperty(hidden)) {
             new NeededValues(policy).checkReplaceable("the document", hidden, after, plan); // find has not shown it
         }
-        /* Content that has not arrived yet, or may be written back, would count twice. */
-        boolean isNew = purpose == WritePlan.Purpose.CHANGE && root.wasEmptied() && !root.hasExpired();
-        compare(isNew ? startOfNewRecord(before, after) : before, after, plan);
+        compare(before, after, plan);
         return plan.run();
     }
 
-    /* A changed copy that brings back the registers of a deleted record brings back its counts, texts and collections too. */
-    private Read startOfNewRecord(Read copy, Object after) {
-        Read absent = policy.absent(1);
-        boolean hasMoreThanRegisters = policy.components().stream()
-                .anyMatch(each -> each.field().kind() != Kind.REGISTER
-                        && !policy.valueOf(each, absent)
-                                .is(policy.valueOf(each, copy).orNull()));
-        return hasMoreThanRegisters && rule.leftBy(List.of(), copy, after).isEmpty() ? absent : copy;
+    /* The edits of a copy from before a deletion leave what they would have left beside it. */
+    private WritePlan lateChange(Read copy, Object after) {
+        WritePlan plan = new WritePlan(root, WritePlan.Purpose.LATE_CHANGE);
+        policy.compare(ROOT, copy, after, plan);
+        if (rule.leftBy(List.of(), copy, after).isEmpty()) {
+            new Advice(policy.type(), policy.type().getName()).onLateChange();
+            plan.additions.ofDeletedRecord();
+            plan.afterUpdates(() -> policy.components().stream()
+                    .filter(each ->
+                            each.hasValueIn(after) && policy.valueOf(each, copy).is(each.get(after)))
+                    .max(Comparator.comparing(each -> new NeededValues(policy).isNeeded(each, after)))
+                    .ifPresent(lost -> root.mark(lost.storedField(), KeyRole.NEEDED)));
+        }
+        return plan;
     }
 
     private void compare(Read before, Object after, WritePlan plan) {
         policy.compare(ROOT, before, after, plan);
         if (plan.purpose == WritePlan.Purpose.TRIAL) {
             return;
-        } else if (root.isVacant() || Remainders.isDeleted(root)) {
+        } else if (root.isVacant() || !root.hasWrittenField()) {
             if (!root.isVacant() && !plan.isEmpty()) {
                 plan.add(() -> rule.rewriteRegisters(root, ROOT));
             }
@@ -92,7 +112,7 @@ final class OutermostRecord {
             plan.afterUpdates(() -> {
                 needed.ifPresent(field -> root.mark(field, KeyRole.NEEDED));
                 plan.additions
-                        .witness()
+                        .witnessIn(root, needed.isPresent())
                         .filter(field -> !field.equals(needed.orElse(null)))
                         .ifPresent(field -> root.mark(field, KeyRole.WITNESS));
             });

@@ -71,7 +71,7 @@ public final class Place {
         return isNamed ? named(document, path, names.size()) : new Place(document, path, false);
     }
 
-    private static List<String> extended(List<String> path, String... below) {
+    static List<String> extended(List<String> path, String... below) {
         String[] all = path.toArray(new String[path.size() + below.length]);
         System.arraycopy(below, 0, all, path.size(), below.length);
         return List.of(all);
@@ -120,7 +120,9 @@ public final class Place {
     }
 
     static List<List<String>> pathsOf(List<Place> places) {
-        return places.stream().map(Place::names).toList();
+        return places.size() == 1
+                ? List.of(places.get(0).names)
+                : places.stream().map(Place::names).toList();
     }
 
     /** Returns the documents that exist at some paths. The empty path is that of the root. */
@@ -473,11 +475,15 @@ public final class Place {
 
     private Causal<DotMap<Field, KeyStore<FieldStore>>> removeAll(Set<Kind> kinds) {
         List<Place> copies = kinds.contains(Kind.REGISTER) ? copies() : List.of();
-        if (copies.isEmpty()) {
-            return document.removeAt(names, kinds);
-        }
         return document.inOneDelta(() -> {
-            copies.get(0).removeOnly(Kind.REGISTER);
+            if (!copies.isEmpty()) {
+                copies.get(0).removeOnly(Kind.REGISTER);
+            }
+            if (isNamed
+                    && names.size() == 1
+                    && kinds.stream().anyMatch(kind -> Deletions.isOldest(document, new Field(lastName(), kind)))) {
+                Deletions.noteNotDeleted(document);
+            }
             document.removeAt(names, kinds);
         });
     }

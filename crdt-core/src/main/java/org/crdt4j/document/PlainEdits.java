@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.UnknownValue;
+import org.crdt4j.map.KeyRole;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +32,25 @@ final class PlainEdits {
     private final Document document;
     private final WritePlan plan;
 
-    private PlainEdits(Document document) {
+    /* If a map has only nulls, this register stays as an empty field, as it does for a record: see Presence. */
+    private final Optional<List<String>> emptied;
+
+    private PlainEdits(Document document, Map<String, ?> after) {
+        emptied = after.values().stream().anyMatch(Objects::nonNull)
+                ? Optional.empty()
+                : document.keys().stream()
+                        .filter(field -> after.containsKey(field.name())
+                                && document.has(field, KeyRole.WRITTEN)
+                                && document.kindsOf(field.name()).equals(Set.of(Kind.REGISTER))
+                                && !EarlyNames.isEarly(document.declaredChanges(), field.name()))
+                        .min(Deletions.oldestFirst(document))
+                        .map(field -> List.of(field.name()));
         this.document = document;
         plan = new WritePlan(document, WritePlan.Purpose.FIELDS);
     }
 
     static WritePlan between(Document document, Map<String, ?> before, Map<String, ?> after) {
-        PlainEdits found = new PlainEdits(document);
+        PlainEdits found = new PlainEdits(document, after);
         found.fields(null, plain(before), plain(after));
         return found.plan;
     }
@@ -78,7 +91,7 @@ final class PlainEdits {
 
     private void field(Place place, @Nullable Object before, @Nullable Object after) {
         if (after == null) {
-            plan.add(place::remove);
+            plan.add(emptied.equals(Optional.of(place.names())) ? place::clearRegister : place::remove);
             return;
         }
         Set<Kind> kinds = place.kinds();

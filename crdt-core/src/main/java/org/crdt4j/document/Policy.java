@@ -83,6 +83,7 @@ public final class Policy<R extends Record> {
     private final RecordReader reader;
     private final Presence presence = new Presence(this);
     private final List<Component> components = new ArrayList<>();
+    private final Map<String, List<Component>> owners = new HashMap<>();
 
     private final DeclaredChanges changes;
     private final RecordHistory history;
@@ -120,6 +121,11 @@ public final class Policy<R extends Record> {
                     nested.get(name),
                     history.of(name),
                     changes));
+        }
+        for (Component owner : components) {
+            owner.storedNames()
+                    .forEach(name -> owners.computeIfAbsent(name, any -> new ArrayList<>())
+                            .add(owner));
         }
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException(type.getName() + " has no component " + unknown);
@@ -323,10 +329,12 @@ public final class Policy<R extends Record> {
         }
     }
 
+    boolean hasRemoved(String name) {
+        return history.hasRemoved(name);
+    }
+
     List<Component> ownersOf(Field field) {
-        return components.stream()
-                .filter(component -> component.storedNames().contains(field.name()))
-                .toList();
+        return owners.getOrDefault(field.name(), List.of());
     }
 
     Component named(String name) {

@@ -21,10 +21,10 @@ record Presence(Policy<?> policy) {
 
     /** Lets the edits of a write add an empty field if they leave none, or if concurrent writes could each remove some of the rest. */
     void ensureIn(Document root, WritePlan plan) {
-        if (policy.components().stream()
-                .anyMatch(
-                        component -> !component.mayBeCleared() && root.has(component.storedField(), KeyRole.WRITTEN))) {
-            return;
+        for (Component component : policy.components()) {
+            if (!component.mayBeCleared() && root.has(component.storedField(), KeyRole.WRITTEN)) {
+                return;
+            }
         }
         long before = removableIn(root);
         boolean changes = !plan.isEmpty();
@@ -38,8 +38,8 @@ record Presence(Policy<?> policy) {
             if (root.isVacant() || (after > 0 && after < before)) {
                 addLastingField(root);
             }
-            if (changes && Remainders.isDeleted(root)) {
-                root.updateField(MARK, empty -> {});
+            if (changes && Deletions.isPossible(root)) {
+                Deletions.noteNotDeleted(root);
             }
         });
     }
@@ -66,7 +66,8 @@ record Presence(Policy<?> policy) {
 
     /** Returns whether the register of a component has to stay when the write of a record clears it. */
     boolean dependsOn(Component component, Document root) {
-        return component.equals(firstRegisterIn(root)) && !hasLastingField(root);
+        return (isEmptiedRegister(component) && root.isMarked(component.storedField()))
+                || (component.equals(firstRegisterIn(root)) && !hasLastingField(root));
     }
 
     private static boolean isEmptiedRegister(Component component) {

@@ -194,6 +194,13 @@ final class RecordHistory {
         return null;
     }
 
+    /** Returns whether a field may be that of a component whose removal is declared. */
+    boolean hasRemoved(String name) {
+        return standIns.containsKey(name)
+                || declared.stream()
+                        .anyMatch(any -> !any.exists() && any.names().contains(name));
+    }
+
     /** Returns whether each field of a document has a name that a version of the record writes. */
     boolean explains(Document document) {
         return document.keys().stream().allMatch(field -> allNames.contains(field.name()) || Copies.isNote(field));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.crdt4j.map.KeyRole;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,7 @@ public final class RecordList<I> {
         }
         write(name, null, item);
         stored.reorder(order -> order.putLast(name));
+        markWitness();
         place.document().movedItems().noteSingle(list, place, name, true);
     }
 
@@ -90,6 +92,7 @@ public final class RecordList<I> {
         }
         if (write(name, before, after)) {
             stored.touch();
+            markWitness();
         }
         return true;
     }
@@ -105,6 +108,7 @@ public final class RecordList<I> {
         boolean exist = has(name) && has(next);
         if (exist) {
             stored.moveBefore(name, next);
+            markWitness();
         }
         return exist;
     }
@@ -119,6 +123,7 @@ public final class RecordList<I> {
         boolean exists = has(name);
         if (exists) {
             stored.reorder(order -> order.moveToEnd(name));
+            markWitness();
         }
         return exists;
     }
@@ -134,6 +139,7 @@ public final class RecordList<I> {
         if (exists) {
             stored.discard(name);
             stored.reorder(order -> order.remove(name));
+            markWitness();
             place.document().movedItems().noteSingle(list, place, name, false);
         }
         return exists;
@@ -157,6 +163,11 @@ public final class RecordList<I> {
             plan.run();
         }
         return isNeeded;
+    }
+
+    private void markWitness() {
+        Deletions.witnessIn(place.document())
+                .ifPresent(field -> place.document().mark(field, KeyRole.WITNESS));
     }
 
     private String nameOf(Object id) {

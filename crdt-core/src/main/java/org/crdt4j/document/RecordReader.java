@@ -47,6 +47,9 @@ final class RecordReader implements KeptReads.Reader<Field, RecordReader.Built> 
         KeptReads reads = documents.get(0).keptReads();
         Built kept = reads.read(documents.get(0).frozenStore(), this, (earlier, changed) -> {
             isNew[0] = true;
+            for (Field field : earlier == null ? documents.get(0).frozenStore().keys() : changed) {
+                UnreadFields.inRecord(policy, documents.get(0), field);
+            }
             Built built = build(documents, depth, earlier);
             for (int index = 0; index < built.values.size(); index++) {
                 if (earlier == null || earlier.values.get(index) == Read.None.ABSENT) {

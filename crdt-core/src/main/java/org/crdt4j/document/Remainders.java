@@ -19,33 +19,24 @@ import org.jspecify.annotations.Nullable;
  */
 record Remainders(Policy<?> policy) {
 
-    /** Reads the outermost record. */
+    /** Reads the outermost record. Unless the document {@linkplain Deletions shows a deletion}, only its constructor can hide it. */
     Read ofDocument(Document root) {
-        return read(List.of(root), 1, isDeleted(root));
+        boolean isDeleted = root.showsDeletion();
+        boolean mayBeLeft = !root.hasWrittenField()
+                && !root.isVacant()
+                && root.keys().stream().noneMatch(root::hasDot);
+        return read(List.of(root), 1, isDeleted, isDeleted || mayBeLeft);
     }
 
     /** Reads an optional record, or the value of a map. */
     Read ofNested(List<Document> documents, int depth) {
-        return read(documents, depth, !documents.isEmpty() && areRemoved(documents));
+        boolean isRemoved = !documents.isEmpty() && areRemoved(documents);
+        return read(documents, depth, isRemoved, isRemoved);
     }
 
     /** Reads an item. Its id never changes, so every removal takes it. */
     Read ofItem(Document fields, int depth) {
         return StoredItems.isItem(fields) ? policy.read(List.of(fields), depth) : Read.None.REMOVED;
-    }
-
-    /**
-     * Returns whether the outermost record has lost all fields with which it was written, beside an edit. A nested document without a dot may
-     * be left from its own removal long ago, so it is no evidence against fields that were added later.
-     */
-    static boolean isDeleted(Document root) {
-        if (root.hasWrittenField() || root.isVacant()) {
-            return false;
-        }
-        return root.keys().stream().noneMatch(root::hasDot)
-                || root.keys().stream()
-                        .anyMatch(field ->
-                                !root.hasDot(field) && (field.kind() != Kind.DOCUMENT || root.isMarked(field)));
     }
 
     /**
@@ -65,15 +56,15 @@ record Remainders(Policy<?> policy) {
         return documents.stream().allMatch(Document::lacksDot);
     }
 
-    private Read read(List<Document> documents, int depth, boolean isRemoved) {
+    private Read read(List<Document> documents, int depth, boolean isRemoved, boolean mayBeRemoved) {
         Read read = policy.read(documents, depth);
         boolean isPart = (isRemoved && !hasAllRegisters(documents))
                 || (read instanceof Read.Refused refused
-                        && (isRemoved ? !refused.hasUnknownValue() : isMarked(refused, documents)));
+                        && (mayBeRemoved ? !refused.hasUnknownValue() : isMarked(refused, documents)));
         return isPart ? Read.None.REMOVED : read;
     }
 
-    private boolean hasAllRegisters(List<Document> documents) {
+    boolean hasAllRegisters(List<Document> documents) {
         return policy.components().stream()
                 .allMatch(component -> component.isRequiredRecord()
                         ? new Remainders(component.nested()).hasAllRegisters(component.documentsIn(documents))
@@ -109,8 +100,7 @@ record Remainders(Policy<?> policy) {
                     return Optional.empty();
                 }
             } else if (kind.isRegister()) {
-                if (old.is(now)
-                        && (stored.isEmpty() ? component.contentIn(after) != null : component.hasContentIn(stored))) {
+                if (old.is(now) && (stored.isEmpty() ? component.hasValueIn(after) : component.hasContentIn(stored))) {
                     return Optional.empty();
                 }
             } else if (kind == Kind.COUNTER) {
@@ -128,8 +118,7 @@ record Remainders(Policy<?> policy) {
         return document.keys().stream()
                 .anyMatch(field -> (field.kind().isRegister() || field.kind() == Kind.DOCUMENT)
                         && policy.ownersOf(field).isEmpty()
-                        && !Copies.isNote(field)
-                        && !document.field(field).orElseThrow().isVacant());
+                        && document.hasContent(field));
     }
 
     /** Writes the registers of a shown remainder again, so that the record can be added again and is whole beside a further removal. */

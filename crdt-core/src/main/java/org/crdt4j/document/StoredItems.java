@@ -181,7 +181,7 @@ record StoredItems(Place list) {
      */
     <I> void compare(Map<String, I> before, Map<String, I> after, ItemEdits<I> items, WritePlan plan) {
         /* The trial of a write runs on an empty document, and has to check the edits of all items. */
-        boolean isTrial = !exists();
+        boolean isTrial = !exists() && plan.purpose != WritePlan.Purpose.LATE_CHANGE;
         List<String> wanted = new ArrayList<>(after.keySet());
         List<String> read = new ArrayList<>(before.keySet());
         boolean isReordered = !wanted.equals(read);

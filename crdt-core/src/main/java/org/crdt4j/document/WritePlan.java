@@ -24,6 +24,10 @@ final class WritePlan {
         FIELDS,
         /** A write of the differences between two records. */
         CHANGE,
+        /** Such a write of a record that has been deleted since it was read. */
+        LATE_CHANGE,
+        /** Such a write of a record that has just been read. */
+        UPDATE,
         /** A write that makes the document equal to a record. */
         REPLACEMENT,
         /** A write to an empty document, which only checks the changed values. */
@@ -63,6 +67,12 @@ final class WritePlan {
 
     boolean isEmpty() {
         return steps.isEmpty();
+    }
+
+    boolean createsDocument() {
+        return purpose != Purpose.LATE_CHANGE
+                && root.isVacant()
+                && (purpose != Purpose.CHANGE || Deletions.isPossible(root));
     }
 
     void add(Runnable edit) {

@@ -65,8 +65,20 @@ public final class KeptReads {
     /* concurrent, because the heap is measured without the lock */
     private @Nullable Map<Object, KeptReads> nested;
 
+    private volatile @Nullable Object mapping;
+
     KeptReads(ReplicaContext owner) {
         this.owner = owner;
+    }
+
+    /** Returns how the application has mapped this object to a class; null if it has not. This stays when the results are freed. */
+    public @Nullable Object mapping() {
+        return mapping;
+    }
+
+    /** Sets the {@link #mapping}. */
+    public void setMapping(Object used) {
+        mapping = used;
     }
 
     /** Tells the replica that a result holds some new values. */

@@ -24,7 +24,7 @@ public enum KeyRole {
     ADDED_LATER(2),
     /** An edit has left the field unchanged, and the constructor of its record needs it. */
     NEEDED(3),
-    /** An edit has left the field unchanged, and has added another one. */
+    /** An edit has added another field or changed a nested part, which would not show a concurrent deletion. */
     WITNESS(4);
 
     private static final List<KeyRole> BY_LENGTH = List.of(values());
@@ -43,9 +43,19 @@ public enum KeyRole {
         if (key.alive().size() == 1) {
             return true;
         }
-        boolean[] isFound = {false};
-        key.alive().forEachDot((replica, counter) -> isFound[0] |= of(replica, counter, key.alive()) == this);
-        return isFound[0];
+        return firstIn(key) != Long.MAX_VALUE;
+    }
+
+    /** Returns the lowest event number of a key's dots with this role; {@link Long#MAX_VALUE} if it has none. */
+    public long firstIn(@Nullable KeyStore<?> key) {
+        long[] first = {Long.MAX_VALUE};
+        DotSet dots = key == null ? DotSet.empty() : key.alive();
+        dots.forEachDot((replica, counter) -> {
+            if (counter < first[0] && of(replica, counter, dots) == this) {
+                first[0] = counter;
+            }
+        });
+        return first[0];
     }
 
     /** Returns whether an edit of another field has marked a key. */

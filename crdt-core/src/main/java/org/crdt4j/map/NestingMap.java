@@ -468,11 +468,20 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     @Override
     protected final DotMap<K, KeyStore<S>> compact(DotMap<K, KeyStore<S>> present, Stability stability, Owner editor) {
         return followed(stability.compactRows(present, editor, (key, entry) -> {
+            if (keepsTraces(key)) {
+                return entry;
+            }
             T compacted = child(key, entry.child());
             compacted.compact(stability);
             S rest = storeOf(compacted);
             return rest == entry.child() ? entry : new KeyStore<>(entry.alive(), rest);
         }));
+    }
+
+    /** Returns whether a compaction has to leave the child of a key alone. By default it does not. */
+    @InternalApi
+    protected boolean keepsTraces(K key) {
+        return false;
     }
 
     @InternalApi

@@ -261,7 +261,7 @@ final class LiveObjects implements ObjectAccess {
     /** Returns a page of the names of the objects that are not empty. */
     List<String> names(String prefix, String after, int limit) {
         return replicaLock.reading(() -> objects.startingWith(prefix, after)
-                .filter(entry -> entry.isVisible() && !entry.name().equals(after))
+                .filter(entry -> entry.isListed() && !entry.name().equals(after))
                 .map(ObjectEntry::name)
                 .distinct()
                 .limit(limit)
@@ -274,16 +274,27 @@ final class LiveObjects implements ObjectAccess {
         Optional<Object> value = replicaLock.reading(() -> {
             ObjectEntry<?, ?, ?> written = transaction == null ? null : transaction.find(object);
             if (written != null) {
-                return written.isEmpty() ? Optional.empty() : Optional.of(written.hold(LiveObjects::valueForPlainForm));
+                return written.isEmpty() || hasOnlyMarks(written)
+                        ? Optional.empty()
+                        : Optional.of(written.hold(LiveObjects::valueForPlainForm));
             }
-            return objects.withContent(object).stream().findFirst().map(entry -> {
-                entry.whyUnreadable().ifPresent(refusal -> {
-                    throw refusal;
-                });
-                return entry.hold(LiveObjects::valueForPlainForm);
-            });
+            return objects.withContent(object).stream()
+                    .filter(entry -> !hasOnlyMarks(entry))
+                    .findFirst()
+                    .map(entry -> {
+                        entry.whyUnreadable().ifPresent(refusal -> {
+                            throw refusal;
+                        });
+                        return entry.hold(LiveObjects::valueForPlainForm);
+                    });
         });
         return value.map(PlainValues::of);
+    }
+
+    /* An edit beside a deletion may leave only the empty field that shows this deletion. */
+    private static boolean hasOnlyMarks(ObjectEntry<?, ?, ?> entry) {
+        return entry.isAbsentDocument()
+                && entry.hold(LiveObjects::valueForPlainForm).equals(Map.of());
     }
 
     private static Object valueForPlainForm(Crdt<?, ?> object) {

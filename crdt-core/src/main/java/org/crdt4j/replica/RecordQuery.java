@@ -18,14 +18,15 @@ enum RecordQuery {
                         ? (Object) document.read(policy)
                         : document.readAny((Class<?>) mapping);
             case FIND -> document.findAny((Class<?>) mapping);
-            case EXISTS -> !document.isVacant();
+            case EXISTS -> document.exists();
         };
     }
 
     /** Returns whether all readers may get the result that {@link #apply} has just returned. */
     boolean isShareable(Document document, Object mapping) {
         return this == EXISTS
-                || !document.hasReadMutable(
+                ? !document.showsDeletion()
+                : !document.hasReadMutable(
                         mapping instanceof Policy<?> policy ? policy : Policy.ofAny((Class<?>) mapping));
     }
 }

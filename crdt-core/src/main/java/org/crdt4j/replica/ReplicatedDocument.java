@@ -73,14 +73,20 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Returns whether the document has a field at this replica. It has none before its first write and after {@link #delete}. It has one after the write of any record, and after an edit beside a deletion, even if {@link #find} is empty.
+     * Returns whether the document exists at this replica, as {@code names} does. It exists while it has a field, and so after the write of any
+     * record. It does not exist after {@link #delete}, even if a concurrent edit through the class has left a part of the record.
+     *
+     * <p>If several such edits have together replaced all registers, the record is whole. Only its class shows that. So until the next change,
+     * it exists only at a replica that has read or written it through the class since it was loaded.
      */
     public boolean exists() {
         return (Boolean) object.readRecord(RecordQuery.EXISTS, Document.class);
     }
 
-    /** Like {@link #read(Class)}, but empty if the document does not {@linkplain #exists exist}. It is also empty if one replica has
-     * deleted the document while another changed the record, and what is left is no whole record. */
+    /**
+     * Like {@link #read(Class)}, but empty if the document has no field, or if a deletion has left only a part of the record. It can also be empty if the constructor refuses
+     * what a deletion has left beside an edit by path, in JSON or by release 0.5.0.
+     */
     public <R extends Record> Optional<R> find(Class<R> type) {
         return findAny(type);
     }
@@ -93,7 +99,9 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Returns the nested records and the items that reading leaves out, because their constructors refuse them or a removal has left only a part. Writes keep them, except that {@link #write(Record)} clears what a removal has left. Takes time for the whole record.
+     * Returns the nested records and the items that reading leaves out, because their constructors refuse them or a removal has left only a
+     * part. Also returns the fields with content that a changed class does not read: those of another kind than their component, and those
+     * without a component that would fit an absent one, as after an undeclared rename. Writes keep all these, except that {@link #write(Record)} clears what a removal has left. Takes time for the whole record.
      *
      * @param type the record or Kotlin data class of the document
      * @return the reason for each part, by the path of its field; the wording of a reason may change
@@ -153,7 +161,8 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
 
     /**
      * Writes the changes made to a record since it was read, field by field. Changes of other fields, counters and elements that arrived in
-     * the meantime stay.
+     * the meantime stay. So does a deletion, unless the changes alone are a whole record. A replica that has never had the document, or has
+     * dropped it after its {@code retention}, cannot know of a deletion. There, and after an expiry, the unchanged registers are stored too.
      *
      * @param <R> the record
      * @param before the record as it was read
@@ -167,7 +176,8 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Reads a record and writes its changes, as one event. Only the parts that have changed are built and written.
+     * Reads a record and writes its changes, as one event. Only the parts that have changed are built and written. In a new document,
+     * every record is stored except the argument of the change itself. After a deletion, a record that equals that argument is not stored.
      *
      * @param <R> the record
      * @param change creates the new record from the current one; it may only read the replica
@@ -188,12 +198,12 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @throws ArithmeticException as {@link #write(Record)} does
      */
     public <R extends Record> void update(Policy<R> policy, UnaryOperator<R> change) {
-        object.update(document -> {
-            R before = document.read(policy);
-            R after = change.apply(before);
-            object.checkUpdate(trial -> trial.tryWrite(policy, before, after));
-            document.write(policy, before, after);
-        });
+        updateRecord(policy, change);
+    }
+
+    private <T> void updateRecord(Policy<?> policy, UnaryOperator<T> change) {
+        object.update(document -> document.updateAny(
+                policy, change, (before, after) -> object.checkUpdate(trial -> trial.tryWrite(policy, before, after))));
     }
 
     /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
@@ -206,11 +216,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     /** Like {@link #update(Class, UnaryOperator)}, for a record or a Kotlin data class. */
     @InternalApi
     public <T> void updateAny(Class<T> type, UnaryOperator<T> change) {
-        object.update(document -> document.updateAny(
-                type,
-                change,
-                (before, after) ->
-                        object.checkUpdate(trial -> trial.tryWrite(Policy.ofAny(after.getClass()), before, after))));
+        updateRecord(Policy.ofAny(type), change);
     }
 
     /** Returns the fields by name, as the {@linkplain Replica#plainValue plain values} that a JSON library writes. */
@@ -223,7 +229,8 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * changes that arrived since the map was read; {@link #write(Map, Map)} does not.
      *
      * <p>A field keeps its kind: a counter is incremented by the difference, and a text is edited. A new map becomes a nested document, a
-     * new collection a list, and anything else a register. A null removes its field.
+     * new collection a list, and anything else a register. A null removes its field. If the map has only nulls, one register stays
+     * empty, so that the document exists as it does after the write of a record of nulls.
      *
      * @throws IllegalArgumentException if a value does not fit the kind or the class of its field, or a name at the top is empty; nothing is written
      */
@@ -263,12 +270,15 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
         return current();
     }
 
-    /** Removes every field that this replica has seen. */
+    /** Removes every field that this replica has seen. For a record, that is a {@linkplain #delete deletion}. */
     public void clear() {
         object.update(Document::clear);
     }
 
-    /** Deletes the document with all fields seen here; concurrent changes survive. */
+    /**
+     * Deletes the document with all fields seen here. A concurrent edit by path or in JSON keeps the document with what it has written. A
+     * concurrent edit through the class does so if it leaves a whole record.
+     */
     public void delete() {
         deleteObject();
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.document.OldEditor.Club;
+import org.crdt4j.document.OldEditor.League;
 import org.crdt4j.document.OldEditor.NamedClub;
 import org.crdt4j.released.ReleasedVersion;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,28 @@ final class DeletedAtOldNodesTest extends TwoWriters {
 
     private List<byte[]> atOldNode(String action) {
         return old.apply(dublin.deltasSince(VersionVector.empty()), action);
+    }
+
+    @Test
+    void removalOfEveryField_leavesNothingThatTheOldNodeShows() {
+        ann.write(new Club("Chess", Set.of()));
+        ann.update(it -> it.at("name").remove());
+
+        atOldNode("list").forEach(dublin::receive);
+
+        assertEquals(Map.of("seen", "[] {}"), dublin.document("answer").toMap());
+    }
+
+    @Test
+    void editOfAMapAtTheOldNode_isShownAfterADeletion_andKeptByAnUpdate() {
+        ann.write(new League(null, Map.of("Ann", 1)));
+        List<byte[]> edit = atOldNode("win");
+        ann.delete();
+        edit.forEach(dublin::receive);
+
+        ann.update(League.class, it -> new League("Bakery", it.wins()));
+
+        assertEquals(Optional.of(new League("Bakery", Map.of("Eve", 2))), ann.find(League.class));
     }
 
     @Test

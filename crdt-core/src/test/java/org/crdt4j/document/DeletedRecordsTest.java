@@ -3,15 +3,18 @@ package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedDocument;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,9 @@ final class DeletedRecordsTest extends TwoWriters {
         assertAgreeOn(expected == null ? BLANK : expected);
         assertEquals(Optional.ofNullable(expected), ann.find(Boat.class));
         assertEquals(Optional.ofNullable(expected), bob.find(Boat.class));
+        assertEquals(expected != null, ann.exists());
+        assertEquals(expected != null, dublin.names().contains("shared"));
+        assertEquals(expected == null ? List.of() : List.of("shared"), madrid.names("", "", 1));
     }
 
     @ParameterizedTest
@@ -100,14 +106,79 @@ final class DeletedRecordsTest extends TwoWriters {
     }
 
     @Test
-    void removalOfEveryFieldByPath_isADeletion() {
+    void removalOfEveryFieldByPath_isNoDeletion_andShowsNoNote() {
         bothHave(GULL);
         ann.update(it -> List.of("name", "port").forEach(name -> it.at(name).remove()));
         assertFalse(ann.exists());
+        assertEquals(Map.of(), ann.snapshot());
+        assertEquals(Set.of(), dublin.names());
+        assertEquals(Optional.empty(), dublin.plainValue("shared"));
         bob.write(new Boat("Gull", "Vigo", null, Set.of()));
 
-        assertFound(null);
+        assertFound(new Boat(null, "Vigo", null, Set.of()));
         assertEquals(Map.of("port", "Vigo"), ann.toMap());
+        ann.delete();
+        assertTrue(ann.<Boolean>read(Document::isStoreEmpty));
+    }
+
+    @Test
+    void removalOfEveryFieldByTwoReplicas_isNoDeletion() {
+        bothHave(GULL);
+        ann.update(it -> it.at("port").remove());
+        bob.write(new Boat("Gull", "Vigo", null, Set.of()));
+        bob.write(Map.of("port", "Vigo"));
+
+        assertFound(new Boat(null, "Vigo", null, Set.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void nulls_meanTheSameInJsonAndInARecord(boolean isJson, boolean isDeleted) {
+        bothHave(GULL);
+        Map<String, @Nullable Object> nulls = new HashMap<>(ann.toMap());
+        nulls.replaceAll((name, value) -> null);
+        if (isJson) {
+            ann.write(nulls);
+        } else {
+            ann.write(BLANK);
+        }
+        assertEquals(Optional.of(BLANK), ann.find(Boat.class));
+        bob.write(new Boat("Gull", "Vigo", null, Set.of()));
+        if (isDeleted) {
+            bob.delete();
+        }
+
+        assertFound(isDeleted ? null : new Boat(null, "Vigo", null, Set.of()));
+    }
+
+    @Test
+    void editsThatTogetherReplaceAllRegisters_outlastTheDeletion() {
+        bothHave(new Stop(1, "Cork"));
+        ann.delete();
+        bob.write(new Stop(2, "Cork"));
+        bob.write(new Stop(2, "Vigo"));
+        exchange();
+
+        assertTrue(ann.exists());
+        assertEquals(Set.of("shared"), madrid.names());
+        ReplicatedDocument unread = RemovedRecordsTest.copyOf(dublin).document("shared");
+        assertEquals(Optional.of(new Stop(2, "Vigo")), unread.find(Stop.class));
+        assertTrue(unread.exists());
+        ann.update(Stop.class, it -> new Stop(3, it.port()));
+        assertAgreeOn(new Stop(3, "Vigo"));
+    }
+
+    @Test
+    void editBesideTheRemovalOfEveryField_outlastsACompaction() {
+        Document one = new Document();
+        one.write(GULL);
+        Document other = one.fork();
+        List.of("name", "port").forEach(name -> one.at(name).remove());
+        other.write(edits().get(0));
+
+        one.merge(other).compact(one.state().context().vector());
+
+        assertEquals(new Boat(null, "Vigo", null, Set.of()), one.read(Boat.class));
     }
 
     @Test
@@ -138,15 +209,39 @@ final class DeletedRecordsTest extends TwoWriters {
             @MergeAs(Kind.TEXT) String notes) {}
 
     @Test
-    void changedCopyOfADeletedRecord_isStoredWithItsCountsTextsAndCollections() {
+    void changedCopiesOfADeletedRecord_storeOnlyTheirChanges() {
         Logbook read = new Logbook("Gull", Set.of("Ann"), 5, "calm");
-        Logbook changed = new Logbook("Gull", Set.of("Ann"), 4, "calm sea");
+        bothHave(read);
+        ann.delete();
+        exchange();
+
+        ann.write(read, new Logbook("Gull", Set.of("Ann", "Eve"), 5, "calm"));
+        assertFalse(ann.exists());
+        assertEquals(Map.of("crew", List.of("Eve")), ann.toMap());
+        bob.write(read, new Logbook("Tern", Set.of("Ann"), 6, "calm"));
+
+        assertAgreeOn(new Logbook("Tern", Set.of("Eve"), 1, ""));
+    }
+
+    @Test
+    void emptyFormAfterADeletion_createsTheRecord() {
+        ann.write(CREWED);
+        ann.delete();
+
+        ann.write(ann.read(Boat.class), GULL);
+
+        assertFound(GULL);
+    }
+
+    @Test
+    void formThatOnlyRemovesFromADeletedRecord_storesNothing() {
+        Boat read = new Boat(null, null, null, Set.of("Ann"));
         ann.write(read);
         ann.delete();
 
-        ann.write(read, changed);
+        ann.write(read, BLANK);
 
-        assertAgreeOn(changed);
+        assertFound(null);
     }
 
     @Test
@@ -224,14 +319,16 @@ final class DeletedRecordsTest extends TwoWriters {
         assertFound(new Boat(null, "Vigo", null, Set.of()));
     }
 
-    @Test
-    void changedCopyOfADeletedRecord_isStoredWithAllItsRegisters() {
+    @ParameterizedTest
+    @MethodSource("edits")
+    void changedCopyOfADeletedRecord_leavesItDeleted(Boat edited) {
         ann.write(GULL);
         ann.delete();
 
-        ann.write(GULL, edits().get(0));
-
-        assertFound(edits().get(0));
+        dublin.update(transaction -> transaction.document("shared").write(GULL, edited));
+        assertFound(null);
+        bob.write(GULL, edited);
+        assertFound(null);
     }
 
     @ParameterizedTest

@@ -22,6 +22,10 @@ public final class OldEditor implements BiFunction<List<byte[]>, String, List<by
         }
     }
 
+    record League(
+            @Nullable String sponsor,
+            @MergeByKey(MapKind.COUNTERS) Map<String, Integer> wins) {}
+
     @Override
     public List<byte[]> apply(List<byte[]> changes, String action) {
         try (Replica old = Replica.builder("old").open()) {
@@ -29,6 +33,8 @@ public final class OldEditor implements BiFunction<List<byte[]>, String, List<by
             ReplicatedDocument club = old.document("shared");
             switch (action) {
                 case "create" -> club.write(new Club("Chess", Set.of()));
+                case "win" -> club.update(League.class, it -> new League(it.sponsor(), Map.of("Ann", 1, "Eve", 2)));
+                case "list" -> old.document("answer").write(Map.of("seen", old.names() + " " + club.snapshot()));
                 case "delete" -> club.delete();
                 case "clear the name" -> club.update(Club.class, it -> new Club(null, it.members()));
                 default ->

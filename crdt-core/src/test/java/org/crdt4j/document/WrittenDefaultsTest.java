@@ -54,8 +54,27 @@ final class WrittenDefaultsTest extends TwoWriters {
     }
 
     @Test
-    void updateThatChangesNothing_makesNoEvent_andAWriteOfTheDefaultsCreatesTheDocumentOnce() {
+    void firstRecord_isStoredEvenIfItHasOnlyDefaults_butUndoesNoDeletion() {
         ann.update(Options.class, it -> DEFAULTS);
+        bob.write(bob.read(Options.class), DEFAULTS);
+        dublin.update(transaction -> transaction.document("other").update(Options.class, it -> DEFAULTS));
+        Document plain = new Document();
+        plain.update(Options.class, it -> DEFAULTS);
+
+        assertEquals(Optional.of(DEFAULTS), ann.find(Options.class));
+        assertEquals(Optional.of(DEFAULTS), bob.find(Options.class));
+        assertEquals(Optional.of(DEFAULTS), dublin.document("other").find(Options.class));
+        assertEquals(ann.toMap(), plain.toMap());
+
+        ann.delete();
+        ann.update(Options.class, it -> DEFAULTS);
+        dublin.update(transaction -> transaction.document("shared").update(Options.class, it -> DEFAULTS));
+        assertEquals(Optional.empty(), ann.find(Options.class));
+    }
+
+    @Test
+    void updateThatChangesNothing_makesNoEvent_andAWriteOfTheDefaultsCreatesTheDocumentOnce() {
+        ann.update(Options.class, it -> it);
         assertEquals(VersionVector.empty(), dublin.version());
 
         ann.write(DEFAULTS);

@@ -33,6 +33,7 @@ import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.RecordedEdits;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.flag.GrowOnlyFlag;
@@ -234,7 +235,7 @@ final class PlainTypes {
                         (it, n) -> it.write(new Order(
                                 "o" + n, List.of(n, 1), Set.of("x"), Map.of("k", List.of(n)), BigDecimal.valueOf(n))),
                         (it, n) -> it.at("note").updateText(text -> text.append("x")),
-                        (it, n) -> it.at("a").remove())));
+                        (it, n) -> RecordedEdits.remove(it, "a"))));
         all.add(new ByStates<>(DistinctCount.type(), List.of((it, n) -> it.add(n))));
         all.add(new ByStates<>(BloomFilter.type(100, 0.01), List.of((it, n) -> it.add(n))));
         return all;

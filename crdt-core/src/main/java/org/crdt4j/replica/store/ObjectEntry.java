@@ -23,6 +23,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
+import org.crdt4j.document.Document;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Article;
 import org.crdt4j.internal.Thresholds;
@@ -455,6 +456,16 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     /** Whether the object had visible content when its fingerprint was last computed. */
     public final boolean isVisible() {
         return countedHigh != 0 || countedLow != 0;
+    }
+
+    /** Whether the application sees the name of this object. The caller must hold the replica's lock. */
+    public final boolean isListed() {
+        return isVisible() && !isAbsentDocument();
+    }
+
+    /** Whether this is a document that does not exist, whatever it stores. The caller must hold the replica's lock. */
+    public final boolean isAbsentDocument() {
+        return crdt instanceof Document && hold(live -> !((Document) live).exists());
     }
 
     /** Returns the live object if it is operation-based. */

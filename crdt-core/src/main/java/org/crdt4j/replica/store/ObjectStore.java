@@ -319,7 +319,7 @@ public final class ObjectStore {
 
     /** Passes on the objects with visible content. */
     public void forEachVisible(Consumer<ObjectEntry<?, ?, ?>> action) {
-        startingWith("").filter(ObjectEntry::isVisible).forEach(action);
+        startingWith("").filter(ObjectEntry::isListed).forEach(action);
     }
 
     /** Returns the application's objects with a name prefix, sorted, including invisible ones. */

@@ -157,8 +157,7 @@ public final class Restoring {
     }
 
     static void fields(Document document, Document earlier) {
-        lacking(earlier.keys(), document.keys())
-                .forEach(field -> document.at(field.name()).removeOnly(field.kind()));
+        document.keepOnlyFieldsOf(earlier);
         for (Field field : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.field(field).orElseThrow();
             if (!Contents.areSame(document.field(field).map(Crdt::value), Optional.of(then.value()))

@@ -186,7 +186,7 @@ public final class Trial {
             isOfOneMoment &= live.version().equals(version);
             return live.objects()
                     .startingWith(prefix)
-                    .filter(ObjectEntry::isVisible)
+                    .filter(ObjectEntry::isListed)
                     .map(entry -> new Effect.Key(entry.name(), entry.type().name()))
                     .toList();
         });
@@ -204,7 +204,8 @@ public final class Trial {
             Map<Effect.Key, ObjectEntry<?, ?, ?>> overlay = overlay(step);
             long secret = live.settings().secret();
             Stream<ObjectEntry<?, ?, ?>> copies = overlay.values().stream()
-                    .filter(copy -> copy.name().startsWith(prefix) && hasContent(copy, secret));
+                    .filter(copy ->
+                            copy.name().startsWith(prefix) && hasContent(copy, secret) && !copy.isAbsentDocument());
             Stream<Effect.Key> others = visible(prefix).stream().filter(key -> !overlay.containsKey(key));
             return Stream.concat(copies.map(ObjectEntry::name), others.map(Effect.Key::name))
                     .distinct()

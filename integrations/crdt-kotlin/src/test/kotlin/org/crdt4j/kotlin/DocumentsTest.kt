@@ -264,6 +264,37 @@ class DocumentsTest {
     }
 
     @Test
+    fun aFirstUpdateStoresANewInstanceButNotItsArgument() {
+        data class Vote(var isYes: Boolean = false)
+        dublin.doc.update<Vote> { it }
+        assertNull(dublin.doc.find<Vote>())
+
+        dublin.doc.update<Vote> { it.copy(isYes = false) }
+        assertEquals(Vote(false), dublin.doc.find<Vote>())
+    }
+
+    @Test
+    fun aFormDoesNotUndoADeletion() {
+        val shown = Firm(Address("Cork", 1), 1)
+        dublin.doc.write(shown)
+        dublin.doc.delete()
+
+        dublin.doc.write(shown, Firm(Address("Cork", 2), 1))
+
+        assertNull(dublin.doc.find<Firm>())
+        assertEquals(emptySet<String>(), dublin.names())
+    }
+
+    @Test
+    fun aRenamedPropertyIsReported() {
+        data class Old(val title: String)
+        data class New(val heading: String = "")
+        dublin.doc.write(Old("Spain"))
+
+        assertEquals(listOf(listOf("title")), dublin.doc.hiddenParts(New::class.java).keys.map { it.names() })
+    }
+
+    @Test
     fun anInstanceThatLacksANewParameterIsNotOverwritten() {
         madrid.doc.write(mapOf("id" to 1))
         assertNull(madrid.doc.find<Ticket>())

@@ -31,7 +31,6 @@ import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
-import org.crdt4j.set.AddWinsSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,7 +176,7 @@ final class RemovalLawTest {
                 } else if (choice == 8) {
                     write(replica, pick(records));
                 } else {
-                    find(replica).ifPresent(record -> edit(replica, record));
+                    find(replica).ifPresentOrElse(record -> edit(replica, record), () -> saveOldForm(replica));
                 }
                 if (isDeleted && hasAddedField && !hasWitness) {
                     forEachRegister("", replica.document("none").read(type), written::add);
@@ -192,38 +191,20 @@ final class RemovalLawTest {
             write(replicas.get(0), records.get(0));
         }
 
-        /* The record is found while it has a field that no replica has removed. A set of the fields is the model. */
+        /* The record is found while the document has content. */
         void playWithClears() {
             write(replicas.get(0), type.cast(shape.random(random, 0)));
             clear(replicas.get(0));
-            Map<Replica, AddWinsSet<Field>> models = new HashMap<>();
-            AddWinsSet<Field> first = new AddWinsSet<>();
-            replicas.get(0).document("it").snapshot().keySet().forEach(first::add);
-            for (Replica to : replicas) {
-                send(replicas.get(0), to);
-                models.put(to, new AddWinsSet<Field>().merge(first));
-            }
+            replicas.forEach(to -> send(replicas.get(0), to));
             for (int step = 0; step < 20; step++) {
                 Replica replica = pick(replicas);
-                ReplicatedDocument document = replica.document("it");
-                AddWinsSet<Field> model = models.get(replica);
-                Set<Field> before = document.snapshot().keySet();
-                int choice = random.nextInt(3);
-                if (choice == 0) {
-                    Replica from = pick(replicas);
-                    send(from, replica);
-                    model.join(models.get(from).state());
-                } else {
-                    if (choice == 1) {
-                        clear(replica);
-                    } else {
-                        find(replica).ifPresent(record -> edit(replica, record));
-                    }
-                    Set<Field> after = document.snapshot().keySet();
-                    before.stream().filter(field -> !after.contains(field)).forEach(model::remove);
-                    after.stream().filter(field -> !before.contains(field)).forEach(model::add);
+                switch (random.nextInt(3)) {
+                    case 0 -> send(pick(replicas), replica);
+                    case 1 -> clear(replica);
+                    default -> find(replica).ifPresent(record -> edit(replica, record));
                 }
-                assertTrue(find(replica).isPresent() || model.isVacant(), () -> "it has " + document.toMap());
+                Map<String, Object> content = replica.document("it").toMap();
+                assertTrue(find(replica).isPresent() || content.isEmpty(), () -> "it has " + content);
             }
         }
 
@@ -250,7 +231,10 @@ final class RemovalLawTest {
         }
 
         private Optional<R> find(Replica replica) {
-            return replica.document("it").find(type);
+            Optional<R> found = replica.document("it").find(type);
+            assertEquals(found.isPresent(), replica.document("it").exists(), "exists");
+            assertEquals(found.isPresent(), replica.names().contains("it"), "names");
+            return found;
         }
 
         private void send(Replica from, Replica to) {
@@ -263,6 +247,18 @@ final class RemovalLawTest {
         private void edit(Replica replica, R record) {
             try {
                 write(replica, type.cast(pick(shape.editsOf(record, random, 0)).applyTo(record)));
+            } catch (RecordEdit.Unfit refused) {
+                steps.add("a constructor refuses an edit");
+            }
+        }
+
+        private void saveOldForm(Replica replica) {
+            R before = pick(records);
+            try {
+                R after = type.cast(pick(shape.editsOf(before, random, 0)).applyTo(before));
+                steps.add(replica.name() + " saves " + before + " as " + after);
+                forEachRegister("", after, written::add);
+                replica.document("it").write(before, after);
             } catch (RecordEdit.Unfit refused) {
                 steps.add("a constructor refuses an edit");
             }

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.List;
+import java.util.Optional;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.error.IncompatibleTypeException;
+
+/** Finds the content that a class does not read because it was changed without a declaration, and logs it once for each component. */
+final class UnreadFields {
+
+    private UnreadFields() {}
+
+    /** Returns why a record does not read a field; empty if it does, or if the field seems to be a component of another version. */
+    static Optional<String> inRecord(Policy<?> policy, Document document, Field field) {
+        List<Component> owners = policy.ownersOf(field);
+        boolean isRead = owners.isEmpty()
+                ? field.equals(StoredItems.ADDED)
+                : owners.get(0).field().reads(field.kind());
+        if (isRead || !document.hasContent(field) || policy.hasRemoved(field.name())) {
+            return Optional.empty();
+        } else if (!owners.isEmpty()) {
+            return otherKind(owners.get(0).advice(), owners.get(0).field(), field);
+        }
+        String reason = "is absent in a document whose field '" + PrintableText.escape(field.name())
+                + "' belongs to no component. If it was renamed, declare that in a ClassHistory after inDocuments()";
+        return policy.components().stream()
+                .filter(any -> mayHaveBeen(any, document, field))
+                .findFirst()
+                .flatMap(absent -> report(absent.advice(), "renamed", reason));
+    }
+
+    /** Like {@link #inRecord}, for an entry of a map. */
+    static Optional<String> inMap(MapForm map, Document document, Field field) {
+        return map.values().reads(field.kind()) || !document.hasContent(field)
+                ? Optional.empty()
+                : otherKind(map.advice(), map.values(), field);
+    }
+
+    /** Like {@link #inRecord}, for a list that merges by id. What is left of a removed item has no dot. */
+    static Optional<String> inList(ListForm list, Document document, Field field) {
+        boolean isOfList = field.equals(StoredItems.ORDER)
+                || (document.field(field).orElse(null) instanceof Document item
+                        && (item.lacksDot() || StoredItems.isItem(item)));
+        String reason = "does not show what a document holds under its name, such as the entries of a map: give a"
+                + " component another name when its class changes";
+        return isOfList || !document.hasContent(field) ? Optional.empty() : report(list.advice(), "no list", reason);
+    }
+
+    private static boolean mayHaveBeen(Component component, Document document, Field field) {
+        try {
+            return component.field().kind() == field.kind()
+                    && !component.isDeclaredAsAdded()
+                    && !document.lacksDot()
+                    && !document.showsDeletion()
+                    && !component.field().isIn(List.of(document), component.storedNames())
+                    && (field.kind() == Kind.DOCUMENT
+                            || component
+                                            .field()
+                                            .read(List.of(document), List.of(field.name()), 1)
+                                            .orNull()
+                                    != null);
+        } catch (IncompatibleTypeException | ArithmeticException otherClass) {
+            return false;
+        }
+    }
+
+    private static Optional<String> otherKind(Advice advice, FieldForm form, Field field) {
+        String reason = "merges as a " + form.kind() + ", and does not read what is stored for it as a " + field.kind()
+                + ". If its declaration has changed, restore it, and copy the content into a new component";
+        return report(advice, "other kind", reason);
+    }
+
+    private static Optional<String> report(Advice advice, String topic, String reason) {
+        advice.once(topic, reason + ". The content is kept, and hiddenParts of the document has its path");
+        return Optional.of(advice.subject() + " " + reason);
+    }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.crdt4j.codec.ClassHistory;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedDocument;
+import org.junit.jupiter.api.Test;
+
+/** Content that a changed class does not read is named once in the log, and in the hidden parts. */
+final class UnreadFieldsTest extends TwoWriters {
+
+    record Tool(int id, String maker) {}
+
+    private static void assertReported(
+            ReplicatedDocument document, Class<? extends Record> type, int lines, Path... paths) {
+        List<String> logged = LoggedAdvice.during(() -> document.read(type));
+        assertEquals(lines, logged.size(), logged::toString);
+        assertEquals(
+                List.of(),
+                LoggedAdvice.during(() ->
+                        assertEquals(Set.of(paths), document.hiddenParts(type).keySet())));
+    }
+
+    @Test
+    void componentOfAnotherKind_isReportedWhenItsFieldArrives_andIsKept() {
+        record Old(List<String> steps) {}
+        record New(@MergeAs(Kind.LIST) List<String> steps) {}
+        bob.write(new New(List.of("paint")));
+        assertReported(bob, New.class, 0);
+        bothHave(new Old(List.of("sand")));
+
+        assertReported(bob, New.class, 1, Path.of(Kind.REGISTER, "steps"));
+        bob.write(new New(List.of()));
+        assertEquals(new Old(List.of("sand")), bob.read(Old.class));
+    }
+
+    @Test
+    void renamedComponent_isReportedAtAnyDepth() {
+        record Renamed(int id, String brand) {}
+        record Old(Optional<Tool> spare, @MergeById("id") List<Tool> tools, Set<String> tags) {}
+        record New(Optional<Renamed> spare, @MergeById("id") List<Renamed> tools, Set<String> labels) {}
+        ann.write(new Old(Optional.of(new Tool(1, "Acme")), List.of(new Tool(2, "Acme")), Set.of("red")));
+
+        assertReported(
+                ann,
+                New.class,
+                2,
+                Path.of(Kind.REGISTER, "spare", "maker"),
+                Path.of(Kind.REGISTER, "tools", "2", "maker"),
+                Path.of(Kind.SET, "tags"));
+    }
+
+    @Test
+    void entriesOfAMapThatMergesDifferently_areReported() {
+        record Old(
+                @MergeByKey Map<String, Integer> stock,
+                @MergeByKey Map<String, Tool> tools) {}
+        record New(
+                @MergeByKey(MapKind.COUNTERS) Map<String, Integer> stock,
+                @MergeById("id") List<Tool> tools) {}
+        ann.write(new Old(Map.of("nails", 3), Map.of("saw", new Tool(1, "Acme"))));
+
+        assertReported(
+                ann, New.class, 2, Path.of(Kind.REGISTER, "stock", "nails"), Path.of(Kind.DOCUMENT, "tools", "saw"));
+    }
+
+    @Test
+    void versionThatLacksOrAddsAComponent_getsNoReport() {
+        record Older(int id, Set<String> tags, Optional<Integer> weight) {}
+        record Newer(int id, String maker, String owner) {}
+        ann.write(new Tool(1, "Acme"));
+
+        assertReported(ann, Older.class, 0);
+        assertReported(ann, Newer.class, 0);
+    }
+
+    @Test
+    void declaredChanges_getNoReport() {
+        record Changed(int number, String owner) {}
+        ClassHistory history = ClassHistory.start("id", "maker")
+                .inDocuments()
+                .renamed("id", "number")
+                .removed("maker", "")
+                .added("owner", null);
+        Replica oslo = Replica.builder("oslo")
+                .codec(Codec.builder().register(Changed.class, 100, history).build())
+                .open();
+        oslo.document("tool").write(new Tool(1, "Acme"));
+
+        assertReported(oslo.document("tool"), Changed.class, 0);
+    }
+}
