@@ -240,6 +240,8 @@ final class HouseRulesTest {
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".replica.write.ReplicaLock")
             .and()
+            .doNotHaveFullyQualifiedName(ROOT + ".replica.journal.SnapshotDriver$Task") // it only compares threads
+            .and()
             .haveNameNotMatching(
                     ".*\\.replica\\.(ListenerCalls|listen\\.(Callbacks|CallbackQueue|ListenerQueue|SinkQueue)).*")
             .and()

@@ -433,7 +433,7 @@ public final class Codec {
             return new Decoded<>(value, in.latest());
         } catch (CrdtException refusal) {
             throw refusal;
-        } catch (RuntimeException fault) {
+        } catch (Exception fault) {
             /* Thrown by equals, hashCode or a format of the application. A message must not be able to cause any other exception. */
             throw new CorruptDataException(
                     "no valid message: " + fault.getClass().getName(), fault);

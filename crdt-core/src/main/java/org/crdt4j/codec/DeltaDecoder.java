@@ -84,7 +84,7 @@ public final class DeltaDecoder<D extends Delta<D>> {
             return new Decoded<>(delta, in.latest());
         } catch (CrdtException refusal) {
             throw refusal;
-        } catch (RuntimeException fault) {
+        } catch (Exception fault) {
             throw new CorruptDataException(
                     "no valid message: " + fault.getClass().getName(), fault);
         }

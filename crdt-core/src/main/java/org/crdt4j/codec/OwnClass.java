@@ -57,7 +57,7 @@ record OwnClass(int id, Class<?> type, Function<Object, ?> writer, Function<Obje
         Object value;
         try {
             value = instanceOf(stored);
-        } catch (RuntimeException refusal) {
+        } catch (Exception refusal) {
             throw Refusals.refused(this, "is refused by the reader here", refusal);
         }
         if (!type.isInstance(value)) {

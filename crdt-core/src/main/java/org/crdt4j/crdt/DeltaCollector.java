@@ -5,6 +5,7 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.internal.Interruption;
 import org.jspecify.annotations.Nullable;
 
 /** Combines the deltas of several mutators into one. Usually there is only one, which is returned unchanged. */
@@ -12,8 +13,18 @@ final class DeltaCollector<S extends DotStore<S>> {
 
     private @Nullable Causal<S> only;
     private @Nullable Joined<S> several;
+    private @Nullable Throwable interruption;
 
     void add(Causal<S> delta) {
+        try {
+            join(delta);
+        } catch (Throwable failure) { // joining calls equals of the application
+            interruption = failure;
+            throw failure;
+        }
+    }
+
+    private void join(Causal<S> delta) {
         if (several != null) {
             several.add(delta);
         } else if (only == null) {
@@ -28,13 +39,20 @@ final class DeltaCollector<S extends DotStore<S>> {
     /** Returns the combined delta, null if none was added. */
     @Nullable
     Causal<S> delta() {
+        Interruption.check(interruption);
         return several == null ? only : new Causal<>(several.store, several.context.snapshot());
     }
 
     /** Adds the delta to that of an outer collector, if there are both. */
     void passTo(@Nullable DeltaCollector<S> outer) {
+        if (outer == null) {
+            return;
+        } else if (interruption != null) {
+            outer.interruption = interruption;
+            return;
+        }
         Causal<S> made = delta();
-        if (outer != null && made != null) {
+        if (made != null) {
             outer.add(made);
         }
     }

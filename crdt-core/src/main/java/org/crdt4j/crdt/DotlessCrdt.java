@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.Interruption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,14 @@ public abstract class DotlessCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
         }
     }
 
+    /** Records that a mutator has failed halfway, for example in {@code equals}, so that no delta describes its change. */
+    @InternalApi
+    protected final void noteInterruption(Throwable failure) {
+        if (collector != null) {
+            collector.interruption = failure;
+        }
+    }
+
     @Override
     public D inOneDelta(Runnable mutators) {
         Collector outer = collector;
@@ -64,7 +73,9 @@ public abstract class DotlessCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
             mutators.run();
         } finally {
             collector = outer;
-            if (outer != null) {
+            if (outer != null && inner.interruption != null) {
+                outer.interruption = inner.interruption;
+            } else if (outer != null) {
                 outer.add(inner.delta());
             }
         }
@@ -130,8 +141,18 @@ public abstract class DotlessCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
 
         private @Nullable D first;
         private @Nullable Crdt<D, ?> joined;
+        private @Nullable Throwable interruption;
 
         void add(D delta) {
+            try {
+                join(delta);
+            } catch (Throwable failure) { // joining calls equals of the application
+                interruption = failure;
+                throw failure;
+            }
+        }
+
+        private void join(D delta) {
             if (first == null) {
                 first = delta;
                 return;
@@ -144,6 +165,7 @@ public abstract class DotlessCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
         }
 
         D delta() {
+            Interruption.check(interruption);
             if (joined != null) {
                 return joined.state();
             }

@@ -19,6 +19,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.error.StaleReplicaException;
+import org.crdt4j.internal.Interruption;
 import org.crdt4j.op.OperationLog.Base;
 import org.crdt4j.op.OperationLog.Logged;
 import org.crdt4j.sequence.SequenceOperation;
@@ -59,6 +60,9 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
     private @Nullable T blank;
     private @Nullable Consumer<? super C> observer;
     private @Nullable List<Logged<O>> collected;
+
+    /* what the effect of a collected operation has thrown */
+    private @Nullable Throwable interruption;
 
     private OperationObject(OpType<T, O, S> type, ReplicaContext replicaContext) {
         this.type = type;
@@ -297,7 +301,12 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
             collected.add(logged);
         }
         isDeleted = false;
-        effect.run();
+        try {
+            effect.run();
+        } catch (Throwable failure) {
+            interruption = failure;
+            throw failure;
+        }
         return logOf(List.of(logged));
     }
 
@@ -311,6 +320,9 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
         List<Logged<O>> inner = new ArrayList<>();
         long before = generation;
         collected = inner;
+        if (outer == null) {
+            interruption = null;
+        }
         try {
             mutators.run();
         } finally {
@@ -322,6 +334,7 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
                 outer.addAll(inner);
             }
         }
+        Interruption.check(interruption);
         return inner.isEmpty() && generation == before ? OperationLog.none(type.bottom()) : logOf(inner);
     }
 

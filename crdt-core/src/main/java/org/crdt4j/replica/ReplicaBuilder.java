@@ -438,7 +438,7 @@ public final class ReplicaBuilder {
         storage.attach();
         try {
             return new Replica(this);
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             closeAfter(failure);
             throw failure;
         }

@@ -210,7 +210,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         MovingListener kept;
         try {
             kept = use(interest.name(), replica -> new MovingListener(interest, first, listener, open, replica));
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             open.close();
             throw failure;
         }

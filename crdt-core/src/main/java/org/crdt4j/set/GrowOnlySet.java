@@ -116,7 +116,12 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
     }
 
     private Elements<E> commit(Elements<E> delta) {
-        grow(delta);
+        try {
+            grow(delta);
+        } catch (Throwable failure) {
+            noteInterruption(failure);
+            throw failure;
+        }
         return collect(delta);
     }
 

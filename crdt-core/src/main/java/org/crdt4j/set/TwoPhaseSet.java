@@ -161,7 +161,12 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     }
 
     private Phases<E> commit(Phases<E> delta) {
-        grow(delta);
+        try {
+            grow(delta);
+        } catch (Throwable failure) {
+            noteInterruption(failure);
+            throw failure;
+        }
         return collect(delta);
     }
 

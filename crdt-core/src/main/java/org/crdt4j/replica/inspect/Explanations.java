@@ -44,7 +44,7 @@ public final class Explanations {
                 history.atomic().unit(entry.name(), VersionVector.empty()).names());
         together.remove(entry.name());
         together.removeIf(ObjectNames::isInternal);
-        List<RuntimeException> failures = new ArrayList<>();
+        List<Exception> failures = new ArrayList<>();
         long bytes = bytes(entry, failures);
         return new Explanation(
                 ObjectNames.shown(entry.name()),
@@ -60,7 +60,7 @@ public final class Explanations {
                 together);
     }
 
-    private long bytes(ObjectEntry<?, ?, ?> entry, List<RuntimeException> failures) {
+    private long bytes(ObjectEntry<?, ?, ?> entry, List<Exception> failures) {
         if (entry instanceof UnreadableEntry unreadable) {
             return unreadable.messages().bytes();
         }

@@ -244,8 +244,9 @@ public final class Recovery {
         if (events.gaps() > 0) {
             state.history().recent().clear(); // a peer would wait for the events that these pushes build on
             LOGGER.log(
-                    Level.INFO,
-                    "{0} has the event numbers of {1} failed updates, whose changes were never stored. All other changes are restored",
+                    Level.WARNING,
+                    "{0} has the event numbers of {1} failed updates, whose changes were never stored. All other changes are"
+                            + " restored. What was inserted directly beside such a change is now at the start of its list or text",
                     storage,
                     events.gaps());
         }

@@ -20,7 +20,7 @@ public final class DeltaSplitter<D extends Delta<D>> implements Iterator<byte[]>
     private final CrdtType<?, D, ?> type;
     private final Codec codec;
     private final Codec partCodec;
-    private final @Nullable Consumer<RuntimeException> lost;
+    private final @Nullable Consumer<Exception> lost;
     private final Deque<D> left = new ArrayDeque<>();
 
     /**
@@ -36,7 +36,7 @@ public final class DeltaSplitter<D extends Delta<D>> implements Iterator<byte[]>
             D content,
             Codec codec,
             BatchLimits batchLimits,
-            @Nullable Consumer<RuntimeException> lost) {
+            @Nullable Consumer<Exception> lost) {
         this.type = type;
         this.codec = codec.plain();
         this.partCodec = batchLimits.partCodec(codec);
@@ -66,7 +66,7 @@ public final class DeltaSplitter<D extends Delta<D>> implements Iterator<byte[]>
             return partCodec.encode(type.format(), part);
         } catch (LimitExceededException tooLarge) {
             return divide(part) ? null : encode(part);
-        } catch (RuntimeException failure) { // caused by an application value; dividing isolates it
+        } catch (Exception failure) { // caused by an application value; dividing isolates it
             if (lost == null) {
                 throw failure;
             }
@@ -84,7 +84,7 @@ public final class DeltaSplitter<D extends Delta<D>> implements Iterator<byte[]>
     private byte[] encode(D part) {
         try {
             return codec.encode(type.format(), part);
-        } catch (RuntimeException failure) {
+        } catch (Exception failure) {
             if (lost == null) {
                 throw failure;
             }

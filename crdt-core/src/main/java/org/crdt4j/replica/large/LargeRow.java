@@ -36,7 +36,7 @@ public final class LargeRow {
      * @param lost receives the failure for each entry that cannot be encoded, which is then left out; null to throw instead
      */
     public static Iterator<Message.Row> of(
-            ObjectEntry<?, ?, ?> entry, VersionVector peerSaw, Codec codec, @Nullable Consumer<RuntimeException> lost) {
+            ObjectEntry<?, ?, ?> entry, VersionVector peerSaw, Codec codec, @Nullable Consumer<Exception> lost) {
         if (entry instanceof DottedEntry<?, ?, ?> dotted) {
             return ofDots(dotted, peerSaw, codec, lost);
         } else if (entry instanceof DotlessEntry<?, ?, ?> dotless) {
@@ -55,7 +55,7 @@ public final class LargeRow {
     }
 
     private static <S extends DotStore<S>> Iterator<Message.Row> ofDots(
-            DottedEntry<?, S, ?> entry, VersionVector peerSaw, Codec codec, @Nullable Consumer<RuntimeException> lost) {
+            DottedEntry<?, S, ?> entry, VersionVector peerSaw, Codec codec, @Nullable Consumer<Exception> lost) {
         Supplier<Unseen<S>> snapshot = entry.unseenBy(peerSaw);
         VersionVector clock = entry.clock().vector();
         CausalType<?, S, ?> type = entry.causalType();
@@ -68,15 +68,12 @@ public final class LargeRow {
     }
 
     private static <D extends Delta<D>> Iterator<Message.Row> ofState(
-            DotlessEntry<?, D, ?> entry,
-            VersionVector peerSaw,
-            Codec codec,
-            @Nullable Consumer<RuntimeException> lost) {
+            DotlessEntry<?, D, ?> entry, VersionVector peerSaw, Codec codec, @Nullable Consumer<Exception> lost) {
         return ofDelta(entry, entry.unseenBy(peerSaw), codec, lost);
     }
 
     private static <D extends Delta<D>> Iterator<Message.Row> ofDelta(
-            DotlessEntry<?, D, ?> entry, Unseen<D> unseen, Codec codec, @Nullable Consumer<RuntimeException> lost) {
+            DotlessEntry<?, D, ?> entry, Unseen<D> unseen, Codec codec, @Nullable Consumer<Exception> lost) {
         DeltaSplitter<D> halves = new DeltaSplitter<>(entry.type(), unseen.content(), codec, entry.batchLimits(), lost);
         return pieces(entry.name(), entry.type(), entry.clock().vector(), unseen.leftOut(), halves);
     }

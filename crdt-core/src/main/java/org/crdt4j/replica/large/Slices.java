@@ -40,7 +40,7 @@ final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
     private final Codec codec;
     private final Codec partCodec;
     private final int partDots;
-    private final @Nullable Consumer<RuntimeException> lost;
+    private final @Nullable Consumer<Exception> lost;
     private final Deque<Stretch<S>> left = new ArrayDeque<>();
 
     /**
@@ -58,7 +58,7 @@ final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
             VersionVector clock,
             Codec codec,
             BatchLimits batchLimits,
-            @Nullable Consumer<RuntimeException> lost) {
+            @Nullable Consumer<Exception> lost) {
         this.lost = lost;
         this.format = format;
         this.line = new FlatEventIndex(clock);
@@ -101,7 +101,7 @@ final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
                 return partCodec.encode(format, content);
             } catch (LimitExceededException tooLarge) {
                 /* it is divided, if possible */
-            } catch (RuntimeException failure) { // caused by an application value; dividing isolates it
+            } catch (Exception failure) { // caused by an application value; dividing isolates it
                 if (lost == null) {
                     throw failure;
                 }
@@ -125,7 +125,7 @@ final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
     private byte[] encodeEntry(S content) {
         try {
             return codec.encode(format, content);
-        } catch (RuntimeException failure) {
+        } catch (Exception failure) {
             if (lost == null) {
                 throw failure;
             }

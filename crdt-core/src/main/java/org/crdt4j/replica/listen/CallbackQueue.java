@@ -265,7 +265,7 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
         Task task = new Task();
         try {
             executor.execute(task);
-        } catch (RuntimeException | Error refusal) { // the next change retries
+        } catch (Throwable refusal) { // the next change retries
             /* a task that was started on another thread before the refusal is delivering */
             if (task.isStarted.compareAndSet(false, true) || isCalling()) {
                 lock.lock();
@@ -289,7 +289,7 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     private static void make(Runnable call) {
         try {
             call.run();
-        } catch (RuntimeException | Error defect) { // a failure here must not reach the threads that change objects
+        } catch (Throwable defect) { // a failure here must not reach the threads that change objects
             LOGGER.log(Level.ERROR, "calling listeners failed", defect);
         }
     }

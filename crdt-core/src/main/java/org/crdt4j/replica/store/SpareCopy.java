@@ -72,7 +72,7 @@ final class SpareCopy<T extends Crdt<D, C>, D extends Delta<D>, C> {
         try {
             follower.crdt().join(delta);
             return true;
-        } catch (RuntimeException refused) {
+        } catch (Exception refused) {
             return false; // the object has the change, which must not fail because of the copy
         }
     }

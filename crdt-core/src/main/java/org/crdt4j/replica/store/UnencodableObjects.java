@@ -27,7 +27,7 @@ public final class UnencodableObjects {
     private Map<String, Long> failures = Collections.emptyMap();
 
     /** Records that an object or a part of it could not be encoded, and logs it the first time. */
-    public void add(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
+    public void add(ObjectEntry<?, ?, ?> entry, Exception failure) {
         String reason = failure instanceof CrdtException || failure instanceof IllegalArgumentException
                 ? String.valueOf(failure.getMessage())
                 : failure.toString();

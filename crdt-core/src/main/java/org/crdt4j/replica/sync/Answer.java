@@ -47,7 +47,7 @@ abstract class Answer implements Iterator<byte[]> {
         apart.add(messages);
     }
 
-    void withhold(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
+    void withhold(ObjectEntry<?, ?, ?> entry, Exception failure) {
         state.objects().withheld().add(entry, failure);
     }
 
@@ -86,7 +86,7 @@ abstract class Answer implements Iterator<byte[]> {
                 apart.remove(large);
             }
             return encoded;
-        } catch (RuntimeException failure) { // a failing application value must not block the other objects
+        } catch (Exception failure) { // a failing application value must not block the other objects
             apart.remove(large);
             synchronized (replies.lock) {
                 withhold(large.entry(), failure);

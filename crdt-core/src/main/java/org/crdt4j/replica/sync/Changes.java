@@ -110,7 +110,7 @@ final class Changes extends Answer {
     }
 
     @Override
-    void withhold(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
+    void withhold(ObjectEntry<?, ?, ?> entry, Exception failure) {
         super.withhold(entry, failure);
         missing.add(entry);
         sent.add(entry);

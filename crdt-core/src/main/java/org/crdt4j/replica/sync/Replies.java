@@ -409,7 +409,7 @@ public final class Replies {
         }
 
         /* Sends a snapshot of an object in a range of its own. If it cannot be sent, that range is left out, so the scan stays incomplete. */
-        private void sendAlone(ObjectEntry<?, ?, ?> entry, @Nullable RuntimeException failure) {
+        private void sendAlone(ObjectEntry<?, ?, ?> entry, @Nullable Exception failure) {
             String behind = entry.name() + '\u0000';
             Message.Range alone = part(behind.equals(range.high()) ? null : behind);
             VersionVector seen = state.version();

@@ -63,7 +63,7 @@ public final class RowBatch {
     private final Set<ObjectEntry<?, ?, ?>> entries = new HashSet<>();
     private final Set<AtomicEvents.Event> events = new LinkedHashSet<>();
     private final Set<ObjectEntry<?, ?, ?>> large = new LinkedHashSet<>();
-    private final Map<ObjectEntry<?, ?, ?>, RuntimeException> failed = new LinkedHashMap<>();
+    private final Map<ObjectEntry<?, ?, ?>, Exception> failed = new LinkedHashMap<>();
     /* apart from the rows, since a row replaces a receipt if the group is sent again */
     private final Map<ObjectEntry<?, ?, ?>, Message.Row> receipts = new LinkedHashMap<>();
     private long bytes;
@@ -124,7 +124,7 @@ public final class RowBatch {
     }
 
     /** Returns the objects that could not be encoded, with the failures. */
-    Map<ObjectEntry<?, ?, ?>, RuntimeException> failed() {
+    Map<ObjectEntry<?, ?, ?>, Exception> failed() {
         return failed;
     }
 
@@ -231,7 +231,7 @@ public final class RowBatch {
             large.add(entry);
         } catch (LimitExceededException tooLarge) {
             large.add(entry);
-        } catch (RuntimeException failure) { // a failing application value must not block the other objects
+        } catch (Exception failure) { // a failing application value must not block the other objects
             failed.put(entry, failure);
         }
         return null;

@@ -2,13 +2,15 @@
 package org.crdt4j.replica.write;
 
 import java.util.function.Consumer;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs mutators and holds back what they throw, so that the delta of their earlier changes can be collected. That includes checked exceptions,
  * which other JVM languages throw without declaring them.
  */
-final class Attempt<T> implements Runnable {
+final class Attempt<T extends Crdt<D, ?>, D extends Delta<D>> implements Runnable {
 
     private final T live;
     private final Consumer<? super T> mutators;
@@ -17,6 +19,16 @@ final class Attempt<T> implements Runnable {
     Attempt(T live, Consumer<? super T> mutators) {
         this.live = live;
         this.mutators = mutators;
+    }
+
+    /** Runs the mutators, and returns their delta. It throws only if no delta describes what they have done. */
+    D collect() {
+        try {
+            return live.inOneDelta(this);
+        } catch (IllegalStateException interrupted) {
+            throwFailure();
+            throw interrupted;
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.internal.Interruption;
 import org.crdt4j.replica.store.DotlessEntry;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -45,6 +46,8 @@ public final class Draft {
         private final List<D> deltas = new ArrayList<>();
         /* whether the copy may have changes that the deltas lack */
         private boolean isDamaged;
+        /* It fails the transaction, even if the application has caught it. */
+        private @Nullable Throwable interruption;
 
         private Change(ObjectEntry<T, D, C> entry, ObjectEntry<T, D, C> copy) {
             this.entry = entry;
@@ -52,8 +55,14 @@ public final class Draft {
         }
 
         private void update(Consumer<? super T> mutators) {
-            Attempt<T> attempt = new Attempt<>(copy.crdt(), mutators);
-            deltas.add(copy.crdt().inOneDelta(attempt));
+            Attempt<T, D> attempt = new Attempt<>(copy.crdt(), mutators);
+            try {
+                deltas.add(attempt.collect());
+            } catch (Throwable thrown) {
+                interruption = thrown;
+                isDamaged = true;
+                throw thrown;
+            }
             Throwable failure = attempt.failure();
             isDamaged |= failure != null
                     && !(copy instanceof DotlessEntry<T, D, C> dotless && dotless.isIntactAfter(failure));
@@ -73,6 +82,7 @@ public final class Draft {
 
         /** Returns the join of all deltas. They are joined in pairs, so that many small changes do not take quadratic time. */
         D delta() {
+            Interruption.check(interruption);
             List<D> left = new ArrayList<>(deltas);
             while (left.size() > 1) {
                 List<D> joined = new ArrayList<>();

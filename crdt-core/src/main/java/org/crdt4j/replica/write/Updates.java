@@ -106,11 +106,11 @@ public final class Updates {
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             ObjectEntry<T, D, C> entry, Consumer<? super T> mutators) {
         Step<T, D, C> step = new Step<>(entry);
-        Attempt<T> attempt = new Attempt<>(entry.crdt(), mutators);
+        Attempt<T, D> attempt = new Attempt<>(entry.crdt(), mutators);
         Throwable failure = null;
         try {
             begin(entry);
-            D delta = entry.crdt().inOneDelta(attempt);
+            D delta = attempt.collect();
             failure = attempt.failure();
             if (failure == null) {
                 changed(entry, delta, null);

@@ -307,7 +307,7 @@ public final class Cache<K, V extends Cached> {
             value.holders.incrementAndGet();
             slot.value = value;
             return value;
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             value.uncount();
             value.drop();
             throw failure;

@@ -40,7 +40,7 @@ public final class Replay {
                 case REFUSED ->
                     String.valueOf(reaction.refusals().get(0).reason().getMessage());
             };
-        } catch (RuntimeException refusal) { // also from a type of the application
+        } catch (Exception refusal) { // also from a type of the application
             return refusal.toString();
         }
     }

@@ -218,7 +218,12 @@ public final class Unconfirmed {
     /* If a fold fails, the change throws, and the next one tries again. */
     private void changeEnded() {
         nextAuthor = null;
-        if (needsFold) {
+        if (replica.storageFailure().isPresent()) { // the calls that have made these changes throw
+            heldBack.clear();
+            needsFold = false;
+            changed.run();
+            return;
+        } else if (needsFold) {
             fold();
             edited.accept(bytes);
         } else if (!heldBack.isEmpty()) {

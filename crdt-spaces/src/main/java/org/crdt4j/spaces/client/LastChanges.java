@@ -79,6 +79,9 @@ final class LastChanges {
     }
 
     private void passOn(Keeper keeper) {
+        if (replica.storageFailure().isPresent()) {
+            return; // its objects may be changed halfway, so only onLost gets what is not stored
+        }
         try {
             ReplicaHost.of(replica).atomically(() -> take(keeper));
         } catch (RuntimeException failure) { // onLost gets them all the same

@@ -87,7 +87,7 @@ final class Observed<T> {
                     last = latest;
                     ApplicationCode.run(() -> consumer.accept(latest));
                 }
-            } catch (RuntimeException | Error failure) {
+            } catch (Throwable failure) {
                 Client.LOGGER.log(Level.ERROR, "a listener has failed", failure);
             }
         }

@@ -54,7 +54,7 @@ final class TrackQueue {
             }
             step.run();
             client.rounds.proceed(track);
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             client.post(() -> client.failed(failure));
             client.rounds.disconnected(track, null); // at once, so that the rest of an answer is ignored
         } finally {

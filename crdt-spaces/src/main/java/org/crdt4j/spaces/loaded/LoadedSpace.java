@@ -259,6 +259,9 @@ public abstract class LoadedSpace extends Cached {
     private boolean recover(LoadedSpace before, boolean takesAll, boolean isWhole) {
         record Rest(Unconfirmed.@Nullable Batch open, List<byte[]> missing) {}
         VersionVector stored = replica.version();
+        if (before.hasStopped()) { // its objects may be changed halfway
+            return !before.lease().mayHaveLostCommits() || stored.covers(before.replica.version());
+        }
         Optional<Rest> rest = ReplicaHost.of(before.replica).atomically(() -> {
             Unconfirmed.Batch open = before.unconfirmed.batch();
             boolean isCovered = stored.covers(before.replica.version());
@@ -285,7 +288,11 @@ public abstract class LoadedSpace extends Cached {
      */
     @Override
     protected boolean awaitsSuccessor() {
-        return lost == null && !isSucceeded && lease().wasNeverShared() && lease().wasRenewedSince(readAt);
+        return lost == null
+                && !isSucceeded
+                && !hasStopped()
+                && lease().wasNeverShared()
+                && lease().wasRenewedSince(readAt);
     }
 
     /** Whether the store may have lost confirmed changes of it, and no successor has checked that yet. */
@@ -331,7 +338,7 @@ public abstract class LoadedSpace extends Cached {
     }
 
     private boolean mayDelete() {
-        return isOpened && hasAllChanges();
+        return isOpened && hasAllChanges() && !hasStopped();
     }
 
     /** Removes what has expired or is to be forgotten. */
@@ -466,8 +473,10 @@ public abstract class LoadedSpace extends Cached {
                 }
                 grow(read.snapshotBytes + read.changeBytes);
             }
-            apply(read);
-            hintsRead = hintsBefore;
+            if (!hasStopped()) { // otherwise the read only lets its last changes be stored
+                apply(read);
+                hintsRead = hintsBefore;
+            }
             OwnEvents events = own;
             if (events != null && events.readUpTo(read.head.position())) {
                 context.changed.accept(this);
@@ -834,7 +843,12 @@ public abstract class LoadedSpace extends Cached {
     @Override
     public boolean isStale() {
         HeldLease lease = held;
-        return lost != null || (lease != null && lease.isOver());
+        return lost != null || (lease != null && lease.isOver()) || (hasStopped() && unconfirmed.isConfirmed());
+    }
+
+    /** Whether an update could not be completed. The replica then refuses all changes, and is replaced when the earlier ones are stored. */
+    boolean hasStopped() {
+        return replica.storageFailure().isPresent();
     }
 
     @Override

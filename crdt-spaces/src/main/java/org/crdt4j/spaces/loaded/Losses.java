@@ -99,7 +99,7 @@ public final class Losses {
             thread = Thread.currentThread();
             try {
                 onLost.accept(loss);
-            } catch (RuntimeException failure) {
+            } catch (Exception failure) {
                 Diagnostics.LOGGER.log(Level.ERROR, "onLost has failed for: " + loss.getMessage(), failure);
             } finally {
                 pending.remove(this);

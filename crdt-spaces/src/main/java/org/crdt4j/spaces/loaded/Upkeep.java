@@ -83,7 +83,7 @@ public final class Upkeep {
         try {
             work.run();
             return Math.min(LONGEST_NANOS, System.nanoTime() - start);
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             diagnostics.failed(problem, failure);
             return 0;
         }
@@ -92,7 +92,7 @@ public final class Upkeep {
     private void maintainAll() {
         boolean isThorough = ++rounds % ROUNDS_TO_A_THOROUGH_ONE == 0;
         for (LoadedSpace loaded : cache.values()) {
-            if (!loaded.isStale()) { // replacing it needs the store
+            if (!loaded.isStale() && !loaded.hasStopped()) { // replacing it needs the store
                 attempt("the upkeep of a space has failed", () -> maintain(loaded.name(), isThorough));
             }
         }

@@ -303,7 +303,7 @@ public final class Writer implements Runnable {
             Store.Head head = heads.get(each.loaded.name());
             if (head == null) {
                 deleted(each.loaded);
-            } else if (!each.loaded.endCommit(each.batch, each.bytes, head)) {
+            } else if (!each.loaded.endCommit(each.batch, each.bytes, head) || each.loaded.hasStopped()) {
                 refresh.accept(each.loaded.name());
             }
         }

@@ -127,7 +127,7 @@ final class Request {
     private void attempt(Runnable step) {
         try {
             step.run();
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             fail(failure);
         }
     }

@@ -117,7 +117,7 @@ final class RuleCheck {
             return ApplicationCode.call(() -> rule.apply(new Shown(loaded.name(), proposal, isAsMade)))
                     .refusal()
                     .map(RuleCheck::cut);
-        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError failure) {
+        } catch (Exception | AssertionError | LinkageError | StackOverflowError failure) {
             hub.failed("the rule for uploads has failed for space '" + loaded.name() + "'", failure);
             throw Exchange.Decline.later(SyncReason.Kind.RULE, "the rule of the server cannot decide now");
         }

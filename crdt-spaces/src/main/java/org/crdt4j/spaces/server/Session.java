@@ -415,7 +415,7 @@ final class Session implements QueuedSession {
         } catch (Violation | CorruptDataException refusal) {
             Kind kind = refusal instanceof Violation violation ? violation.kind : Kind.OTHER;
             refuse(user == null ? null : user.name(), new SyncReason(kind, String.valueOf(refusal.getMessage())));
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             hub.failed("a client cannot be served now", failure);
             SyncReason reason = new SyncReason(Kind.SERVER_CANNOT_STORE, "the server has failed");
             end(FAILED, reason.message());

@@ -44,7 +44,7 @@ public final class Jobs {
         waiting.remove(space);
         try {
             work.accept(space);
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             failed.accept(failure);
         } finally {
             byName.computeIfPresent(

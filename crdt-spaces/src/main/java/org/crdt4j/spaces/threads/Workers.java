@@ -327,10 +327,10 @@ public final class Workers implements Executor {
     static void runLogged(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             try {
                 LOGGER.log(Level.ERROR, "a task has failed", failure);
-            } catch (RuntimeException | Error unlogged) {
+            } catch (Throwable unlogged) {
                 // The heap may be full.
             }
         }

@@ -191,7 +191,7 @@ final class Engine {
         closeAdmin();
         /* asked only now, since another thread may have been in the middle of a change */
         boolean isConfirmed = shards.all().stream()
-                .allMatch(shard -> shard.isDisplaced() || shard.outbox().isConfirmed());
+                .allMatch(shard -> shard.isStale() || shard.outbox().isConfirmed());
         shards.all().forEach(shard -> shard.replica.close()); // also those in use, which ends the waits for tokens
         shards.close();
         listeners.shutdown();

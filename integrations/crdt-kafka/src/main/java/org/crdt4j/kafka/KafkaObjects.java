@@ -459,7 +459,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     private List<Shard> valid() {
-        return shards.all().stream().filter(shard -> !shard.isDisplaced()).toList();
+        return shards.all().stream().filter(shard -> !shard.isStale()).toList();
     }
 
     /** Stops without waiting, as if the process were killed; for tests. */

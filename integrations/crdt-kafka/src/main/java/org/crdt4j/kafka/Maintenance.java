@@ -51,11 +51,11 @@ final class Maintenance implements Runnable {
         while (!closed) {
             boolean isDone = true;
             for (Shard shard : shards.all()) {
-                if (!closed && !shard.isDisplaced() && shard.outbox().isBehind()) {
+                if (!closed && !shard.isStale() && shard.outbox().isBehind()) {
                     isDone &= attempt("changes cannot be written", () -> write(shard));
                 }
             }
-            attempt("a shard cannot be opened again", shards::reopenDisplaced);
+            attempt("a shard cannot be opened again", shards::reopenStale);
             attempt("shards cannot be closed", shards::trim);
             expire();
             collect();
@@ -77,7 +77,7 @@ final class Maintenance implements Runnable {
         if (System.nanoTime() - expiredAt > EXPIRE_NANOS) {
             expiredAt = System.nanoTime();
             for (Shard shard : shards.all()) {
-                if (!closed && !shard.isDisplaced()) {
+                if (!closed && !shard.isStale() && !shard.hasStopped()) {
                     attempt("what has expired cannot be removed", shard.replica::expire);
                 }
             }

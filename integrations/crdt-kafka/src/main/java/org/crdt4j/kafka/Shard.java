@@ -26,6 +26,7 @@ final class Shard extends Cached implements Inbox.Own {
     private final Runnable onClosed;
     private volatile @Nullable Outbox outbox;
     private volatile boolean displaced;
+    private volatile boolean abandoned;
 
     /* whether the follower was told of it */
     volatile boolean isAnnounced;
@@ -62,7 +63,21 @@ final class Shard extends Cached implements Inbox.Own {
 
     @Override
     protected boolean isStale() {
-        return displaced;
+        return isDisplaced() || isAbandoned();
+    }
+
+    /* After an update that could not be completed, the shard stays until the changes that it has sent are confirmed. It cannot write a
+     * bundle, since its objects may be changed halfway. */
+    private boolean isAbandoned() {
+        Outbox present = outbox;
+        if (!abandoned && hasStopped() && present != null && (present.unconfirmed() == 0 || present.isBehind())) {
+            abandoned = true;
+        }
+        return abandoned;
+    }
+
+    boolean hasStopped() {
+        return replica.storageFailure().isPresent();
     }
 
     @Override
@@ -77,7 +92,12 @@ final class Shard extends Cached implements Inbox.Own {
 
     @Override
     protected void close() {
-        end(Shards.closed());
+        end(replica.storageFailure()
+                .map(failure -> new KafkaObjectsException(
+                        Reason.CLOSED,
+                        "partition " + partition + " was closed before its last changes were confirmed, since "
+                                + failure))
+                .orElseGet(Shards::closed));
         replica.close();
         onClosed.run();
     }

@@ -142,10 +142,10 @@ final class Shards {
         return with(partition, shard -> cache.pin(partition));
     }
 
-    /** Replaces the displaced shards, so that their listeners go on. */
-    void reopenDisplaced() {
+    /** Replaces the stale shards, so that their listeners go on. */
+    void reopenStale() {
         for (Shard shard : all()) {
-            Shard successor = shard.isDisplaced() ? cache.acquireIfLoaded(shard.partition) : null;
+            Shard successor = shard.isStale() ? cache.acquireIfLoaded(shard.partition) : null;
             if (successor != null) {
                 cache.releaseUnused(successor);
             }
@@ -161,7 +161,7 @@ final class Shards {
 
     /** Returns an upper bound of the size of the shards that are open or being loaded. */
     long bytes() {
-        return Stream.concat(opening.stream(), all().stream().filter(shard -> !shard.isDisplaced()))
+        return Stream.concat(opening.stream(), all().stream().filter(shard -> !shard.isStale()))
                 .mapToLong(shard -> shard.footprint.bytes())
                 .sum();
     }
