@@ -67,6 +67,22 @@ final class RepairTest {
     }
 
     @Test
+    void directoryWithRightChecksumsThatDoesNotOpen_isNotCalledSound(@TempDir Path other) {
+        try (Replica replica =
+                Replica.builder("eu").storage(DurableStorage.open(other)).open()) {
+            replica.counter("visits").increment();
+        }
+        try (DurableStorage storage = DurableStorage.open(other)) {
+            storage.loadRecords().forEach(storage::append);
+        }
+
+        assertThrows(
+                CorruptDataException.class,
+                () -> Replica.builder("eu").storage(DurableStorage.open(other)).open());
+        assertThrows(CorruptDataException.class, () -> DurableStorage.repair(other));
+    }
+
+    @Test
     void damagedRecord_costsWhatFollows_andTheReportSaysSo() throws IOException {
         ReplicaId id = fill();
         Path journal = file("journal");
