@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.function.Function;
 
 /** One failure of the application's code. It happens in the thread that has armed it, so a seed always gives the same history. */
-public final class Fault {
+final class Fault {
 
     /** Where the application's code runs. */
     enum Site {
@@ -41,7 +41,7 @@ public final class Fault {
 
     /** Throws any exception without declaring it, as Kotlin does. */
     @SuppressWarnings("unchecked")
-    public static <X extends Throwable> void raise(Throwable thrown) throws X {
+    private static <X extends Throwable> void raise(Throwable thrown) throws X {
         throw (X) thrown;
     }
 
