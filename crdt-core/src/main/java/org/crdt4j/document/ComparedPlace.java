@@ -62,15 +62,9 @@ record ComparedPlace(List<List<String>> paths, Side before, Side after, Predicat
                 deletes);
     }
 
-    private static List<List<String>> below(List<List<String>> parents, List<String> names) {
+    static List<List<String>> below(List<List<String>> parents, List<String> names) {
         List<List<String>> paths = new ArrayList<>();
-        for (List<String> parent : parents) {
-            for (String name : names) {
-                List<String> path = new ArrayList<>(parent);
-                path.add(name);
-                paths.add(path);
-            }
-        }
+        parents.forEach(parent -> names.forEach(name -> paths.add(Place.extended(parent, name))));
         return paths;
     }
 

@@ -41,6 +41,10 @@ final class Deletions {
                 .min(oldestFirst(root));
     }
 
+    static void markWitness(Document root) {
+        witnessIn(root).ifPresent(field -> root.mark(field, KeyRole.WITNESS));
+    }
+
     /** Returns whether a field has the oldest written dot. Concurrent removals of all fields include the removal of that one. */
     static boolean isOldest(Document root, Field field) {
         Comparator<Field> order = oldestFirst(root);

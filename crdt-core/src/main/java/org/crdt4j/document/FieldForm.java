@@ -336,7 +336,8 @@ final class FieldForm {
                             list.replacedBy(list.withUnknownParts(new ArrayList<>((Collection<?>) after))));
         } else {
             Object replaced = form.isConverted() ? place.storedValue() : null;
-            stored = StoredParts.ofOne(form, replaced == null ? List.of() : List.of(replaced), after);
+            stored = StoredParts.of(form, replaced == null ? List.of() : List.of(replaced), List.of(after))
+                    .get(0);
         }
         form.admit(place.document(), stored);
         return () -> place.assign(stored);

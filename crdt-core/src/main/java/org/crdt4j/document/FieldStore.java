@@ -76,24 +76,17 @@ public record FieldStore(Kind kind, DotStore<?> content)
         if (kind != other.kind) {
             throw new IllegalArgumentException("a " + kind + " cannot be joined with a " + other.kind);
         }
-        return with(join(content, other.content, scope));
+        return with(content.join(other.sameKind(), scope));
     }
 
-    /* each kind has one type of store */
-    @SuppressWarnings("unchecked")
-    private static <S extends DotStore<S>> S join(DotStore<S> mine, DotStore<?> theirs, JoinScope scope) {
-        return mine.join((S) theirs, scope);
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // each kind has one type of store
+    private <S> S sameKind() {
+        return (S) content;
     }
 
     @Override
     public FieldStore united(FieldStore other, Reissue events) {
-        return with(united(content, other.content, events));
-    }
-
-    /* each kind has one type of store */
-    @SuppressWarnings("unchecked")
-    private static <S extends DotStore<S>> S united(DotStore<S> mine, DotStore<?> theirs, Reissue events) {
-        return mine.united((S) theirs, events);
+        return with(content.united(other.sameKind(), events));
     }
 
     @InternalApi
@@ -137,13 +130,7 @@ public record FieldStore(Kind kind, DotStore<?> content)
 
     @Override
     public FieldStore revived(FieldStore earlier, Revival revival, Reissue events) {
-        return with(revived(content, earlier.content, revival, events));
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <S extends DotStore<S>> S revived(
-            DotStore<S> now, DotStore<?> earlier, Revival revival, Reissue events) {
-        return now.revived((S) earlier, revival, events);
+        return with(content.revived(earlier.sameKind(), revival, events));
     }
 
     @Override
@@ -154,13 +141,7 @@ public record FieldStore(Kind kind, DotStore<?> content)
     @InternalApi
     @Override
     public boolean needsForgotten(FieldStore present, DotCover seen, Forgotten forgotten) {
-        return kind == present.kind && needsForgotten(content, present.content, seen, forgotten);
-    }
-
-    @SuppressWarnings("unchecked") // the contents of one kind have one class
-    private static <S extends DotStore<S>> boolean needsForgotten(
-            DotStore<S> arriving, DotStore<?> present, DotCover seen, Forgotten forgotten) {
-        return arriving.needsForgotten((S) present, seen, forgotten);
+        return kind == present.kind && content.needsForgotten(present.sameKind(), seen, forgotten);
     }
 
     @Override

@@ -116,10 +116,23 @@ final class OutermostRecord {
                         .filter(field -> !field.equals(needed.orElse(null)))
                         .ifPresent(field -> root.mark(field, KeyRole.WITNESS));
             });
+            keepWitness(after, plan);
         }
         if (plan.purpose == WritePlan.Purpose.REPLACEMENT && HiddenParts.mayHaveRemainders(root)) {
             plan.add(() -> HiddenParts.clearRemainders(policy, root));
         }
         new Presence(policy).ensureIn(root, plan);
+    }
+
+    /* A null removes its register with the mark that an earlier edit may still need. */
+    private void keepWitness(Object after, WritePlan plan) {
+        for (Component each : policy.components()) {
+            if (each.mayBeCleared()
+                    && !each.hasValueIn(after)
+                    && root.isMarked(each.storedField())
+                    && root.hasContent(each.storedField())) {
+                plan.add(() -> Deletions.markWitness(root));
+            }
+        }
     }
 }

@@ -296,12 +296,7 @@ public final class Policy<R extends Record> {
         List<List<String>> paths = List.of(List.of());
         for (String name : path.split("\\.", -1)) {
             Component component = policy.named(name);
-            List<String> names = component.storedNames();
-            paths = paths.stream()
-                    .flatMap(outer -> names.stream()
-                            .map(inner -> Stream.concat(outer.stream(), Stream.of(inner))
-                                    .toList()))
-                    .toList();
+            paths = ComparedPlace.below(paths, component.storedNames());
             policy = component.isRecord() ? component.nested() : policy;
         }
         return paths;

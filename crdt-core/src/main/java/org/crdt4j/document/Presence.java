@@ -66,8 +66,7 @@ record Presence(Policy<?> policy) {
 
     /** Returns whether the register of a component has to stay when the write of a record clears it. */
     boolean dependsOn(Component component, Document root) {
-        return (isEmptiedRegister(component) && root.isMarked(component.storedField()))
-                || (component.equals(firstRegisterIn(root)) && !hasLastingField(root));
+        return component.equals(firstRegisterIn(root)) && !hasLastingField(root);
     }
 
     private static boolean isEmptiedRegister(Component component) {

@@ -20,8 +20,6 @@ import org.crdt4j.error.CrdtException;
 @InternalApi
 public final class ProtectedItems {
 
-    private static final List<Kind> KINDS_OF_WHOLE_LISTS = List.of(Kind.REGISTER, Kind.LIST, Kind.MOVABLE_LIST);
-
     private final Policy<?> root;
     private final List<String> path;
 
@@ -139,7 +137,7 @@ public final class ProtectedItems {
 
     private static boolean inList(ItemForm items, List<String> names, ComparedPlace list) {
         /* Items from before the list was merged by id have no fields to compare, and a new item would hide the one with its id. */
-        if (KINDS_OF_WHOLE_LISTS.stream().anyMatch(list::has)) {
+        if (ListForm.FORMER_KINDS.stream().anyMatch(list::has)) {
             return list.differs();
         }
         for (String name : list.namesToVisit()) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.crdt4j.map.KeyRole;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +68,7 @@ public final class RecordList<I> {
         }
         write(name, null, item);
         stored.reorder(order -> order.putLast(name));
-        markWitness();
+        Deletions.markWitness(place.document());
         place.document().movedItems().noteSingle(list, place, name, true);
     }
 
@@ -92,7 +91,7 @@ public final class RecordList<I> {
         }
         if (write(name, before, after)) {
             stored.touch();
-            markWitness();
+            Deletions.markWitness(place.document());
         }
         return true;
     }
@@ -108,7 +107,7 @@ public final class RecordList<I> {
         boolean exist = has(name) && has(next);
         if (exist) {
             stored.moveBefore(name, next);
-            markWitness();
+            Deletions.markWitness(place.document());
         }
         return exist;
     }
@@ -123,7 +122,7 @@ public final class RecordList<I> {
         boolean exists = has(name);
         if (exists) {
             stored.reorder(order -> order.moveToEnd(name));
-            markWitness();
+            Deletions.markWitness(place.document());
         }
         return exists;
     }
@@ -139,7 +138,7 @@ public final class RecordList<I> {
         if (exists) {
             stored.discard(name);
             stored.reorder(order -> order.remove(name));
-            markWitness();
+            Deletions.markWitness(place.document());
             place.document().movedItems().noteSingle(list, place, name, false);
         }
         return exists;
@@ -163,11 +162,6 @@ public final class RecordList<I> {
             plan.run();
         }
         return isNeeded;
-    }
-
-    private void markWitness() {
-        Deletions.witnessIn(place.document())
-                .ifPresent(field -> place.document().mark(field, KeyRole.WITNESS));
     }
 
     private String nameOf(Object id) {

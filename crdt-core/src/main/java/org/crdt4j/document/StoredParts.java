@@ -43,11 +43,6 @@ final class StoredParts {
         return kept.stream().map(part -> part.get().storedValue()).toList();
     }
 
-    /** Like the other method, for one value. */
-    static Object ofOne(ValueForm form, Collection<?> replaced, Object value) {
-        return of(form, replaced, List.of(value)).get(0);
-    }
-
     /* Equal items are paired first. The changed ones take the places of the missing ones in their order. */
     private List<Supplier<StoredPart>> keptOfAll(List<StoredPart> before, List<StoredPart> after) {
         int[] origins = StoredList.originsOf(shownOf(before), shownOf(after));

@@ -310,6 +310,25 @@ final class DeletedRecordsTest extends TwoWriters {
         assertEquals(expected, bob.find(Voyage.class));
     }
 
+    @ParameterizedTest
+    @CsvSource({"Ann, false", ", true"})
+    void nullAfterAnEditOfAnItem_removesItsField_andLeavesAWholeRecordOrNone(
+            @Nullable String skipper, boolean isWhole) {
+        record Cruise(
+                @Nullable String title,
+                @Nullable String skipper,
+                @MergeById("id") List<Stop> stops) {}
+        List<Stop> stops = List.of(new Stop(2, "Vigo"));
+        bothHave(new Cruise("South", skipper, List.of(new Stop(1, "Cork"))));
+        ann.delete();
+        bob.write(new Cruise("South", skipper, stops));
+        bob.write(new Cruise(null, skipper, stops));
+        assertFalse(bob.snapshot().containsKey(new Field("title", Kind.REGISTER)));
+
+        assertAgreeOn(new Cruise(null, null, isWhole ? stops : List.of()));
+        assertEquals(isWhole, ann.exists());
+    }
+
     @Test
     void assignmentByPath_outlastsTheDeletion() {
         bothHave(GULL);

@@ -101,6 +101,38 @@ final class RulesOnRecordsTest {
     }
 
     @Test
+    void firstRecordOfDefaults_reachesTheServer() {
+        Draft blank = new Draft(false, null);
+        ann.space("s").document("draft").update(Draft.class, it -> blank);
+
+        assertEquals(List.of(), refusals());
+        assertEquals(Optional.of(blank), office.document("draft").find(Draft.class));
+    }
+
+    @Test
+    void formAfterADeletion_isAccepted_andLeavesTheRecordDeleted() {
+        Roster shown = ann.space("s").document("roster").read(Roster.class);
+        Processes.done(office.confirm(() -> office.document("roster").delete()));
+
+        ann.synced("s").document("roster").write(shown, new Roster("Cy", false, "June", shown.shifts()));
+
+        assertEquals(List.of(), refusals());
+        assertEquals(Optional.empty(), office.document("roster").find(Roster.class));
+        assertEquals(List.of(), office.names("", "", 1));
+    }
+
+    @Test
+    void removalOfEveryField_isAcceptedAfterARefusedChange() {
+        Processes.done(office.confirm(() -> office.document("note").write(new Badge("Eve", "host"))));
+        Space local = ann.synced("s");
+        local.document("roster").update(it -> it.at("approved").assign(true));
+        local.document("note").write(Map.of());
+
+        assertEquals(List.of("clients cannot change 'approved' of 'roster'"), refusals());
+        assertEquals(List.of("roster"), office.names("", "", 9));
+    }
+
+    @Test
     void uploadThatHidesAPart_isRefused() {
         ann.space("s")
                 .document("roster")
