@@ -42,6 +42,10 @@ final class JournalFile implements Closeable {
     private volatile long forced;
     private volatile boolean failed;
 
+    /* The file has existed after the records up to here were written. A check costs as much as a write, and an update with a sink asks
+     * twice. Concurrent threads may set this back, which only causes another check. */
+    private volatile long checked;
+
     private JournalFile(Path file, Disk.OpenFile opened, long allocated, long end) {
         this.file = file;
         this.opened = opened;
@@ -198,8 +202,13 @@ final class JournalFile implements Closeable {
         if (durability == Durability.POWER_LOSS) {
             force();
         } else {
+            long wanted = end;
             write();
-            checkExists();
+            if (checked < wanted) {
+                long reached = written;
+                checkExists();
+                checked = reached;
+            }
         }
     }
 
