@@ -38,6 +38,13 @@ final class Overwrite<K, V> extends OneWrite<K, V> {
     }
 
     @Override
+    public @Nullable TwoDots twoDots() {
+        return replacedOrigin.equals(origin()) && replacedCounter < counter()
+                ? new TwoDots(replacedOrigin, replacedCounter, counter())
+                : null;
+    }
+
+    @Override
     public boolean addTo(MutableCausalContext context) {
         boolean lacked = context.add(replacedOrigin, replacedCounter);
         return super.addTo(context) || lacked;

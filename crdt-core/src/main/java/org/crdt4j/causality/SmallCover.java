@@ -31,4 +31,14 @@ public interface SmallCover extends DotCover {
     default @Nullable Dot onlyDot() {
         return null;
     }
+
+    /** Two dots of one replica. The earlier one has the lower counter. */
+    @InternalApi
+    record TwoDots(ReplicaId origin, long earlier, long later) {}
+
+    /** Returns the dots if the cover has exactly two of one replica, and otherwise null. An optional shortcut. */
+    @InternalApi
+    default @Nullable TwoDots twoDots() {
+        return null;
+    }
 }

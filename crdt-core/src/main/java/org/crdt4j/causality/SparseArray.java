@@ -23,7 +23,9 @@ final class SparseArray<T> {
     /** Returns an array of empty cells. */
     static <T> SparseArray<T> ofLength(int length) {
         int highestBit = Integer.SIZE - 1 - Integer.numberOfLeadingZeros((length - 1) | 1);
-        return new SparseArray<>(highestBit / BITS * BITS, EMPTY);
+        int shift = highestBit / BITS * BITS;
+        return new SparseArray<>(
+                shift, new Object[2 << (highestBit - shift)]); // each change copies the root, so it is short
     }
 
     /** Returns the content of a cell, null if it is empty. */
@@ -58,7 +60,7 @@ final class SparseArray<T> {
 
     private static void compare(
             @Nullable Object[] one, @Nullable Object[] two, int level, int first, IntConsumer action) {
-        for (int at = 0; at < WIDTH; at++) {
+        for (int at = 0; at < one.length; at++) {
             if (one[at] == two[at]) {
                 continue;
             }

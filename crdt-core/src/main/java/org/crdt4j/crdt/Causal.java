@@ -152,11 +152,10 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>>, Serializ
         return known == null ? DotCover.ofDelta(store()) : known;
     }
 
-    /** Returns the dot of a delta that adds one and removes none, if its context has not been created; otherwise null. */
+    /** Returns the context in its small form, if it has one and was not created yet. */
     @Nullable
-    Dot onlyDot() {
-        SmallCover small = knownContext() == null ? store().smallCover() : null;
-        return small == null ? null : small.onlyDot();
+    SmallCover smallContext() {
+        return knownContext() == null ? store().smallCover() : null;
     }
 
     /** Adds the context to another one and returns whether that grew. */

@@ -21,11 +21,9 @@ final class CausalFormat<S extends DotStore<S>> implements WireFormat<Causal<S>>
 
     @Override
     public void write(Causal<S> value, WireOutput out) {
-        Dot only = value.onlyDot();
-        if (only == null) {
+        SmallCover small = value.smallContext();
+        if (small == null || !ContextFormat.writeIfFew(small, out)) {
             ContextFormat.INSTANCE.write(value.context(), out);
-        } else {
-            ContextFormat.writeOne(only, out);
         }
         store.write(value.store(), out);
     }

@@ -4,6 +4,7 @@ package org.crdt4j.crdt;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.SmallCover;
 
 /**
  * The format of causal contexts: the intervals of each replica, each as the gap before it and its length, both reduced by their minimum.
@@ -78,12 +79,30 @@ final class ContextFormat implements WireFormat<CausalContext> {
         return bound;
     }
 
-    /** Writes the context that consists of one dot. */
-    static void writeOne(Dot dot, WireOutput out) {
+    /** Writes a context of one or two dots without creating it. Returns false, and writes nothing, if the cover does not tell its dots. */
+    static boolean writeIfFew(SmallCover cover, WireOutput out) {
+        SmallCover.TwoDots two = cover.twoDots();
+        if (two != null) {
+            writeDots(two.origin(), two.earlier(), two.later(), out);
+            return true;
+        }
+        Dot only = cover.onlyDot();
+        if (only != null) {
+            writeDots(only.replica(), only.counter(), only.counter(), out);
+        }
+        return only != null;
+    }
+
+    private static void writeDots(ReplicaId origin, long earlier, long later, WireOutput out) {
+        boolean isOneInterval = later - earlier < 2;
         out.writeSize(1);
-        out.writeReplica(dot.replica());
-        out.writeSize(1);
-        out.writeCount(dot.counter() - 1);
-        out.writeCount(0);
+        out.writeReplica(origin);
+        out.writeSize(isOneInterval ? 1 : 2);
+        out.writeCount(earlier - 1);
+        out.writeCount(isOneInterval ? later - earlier : 0);
+        if (!isOneInterval) {
+            out.writeCount(later - earlier - 2);
+            out.writeCount(0);
+        }
     }
 }

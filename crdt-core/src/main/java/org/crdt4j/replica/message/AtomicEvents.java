@@ -3,6 +3,7 @@ package org.crdt4j.replica.message;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,7 +44,9 @@ public final class AtomicEvents {
     public record Event(ReplicaId origin, long last, List<String> names) {
 
         public Event {
-            names = names.stream().sorted().toList();
+            String[] sorted = names.toArray(new String[0]);
+            Arrays.sort(sorted);
+            names = List.of(sorted);
         }
     }
 

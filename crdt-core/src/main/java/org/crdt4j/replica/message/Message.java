@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.message;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
@@ -275,9 +276,11 @@ public sealed interface Message {
 
         @Override
         default long length() {
-            return parts().stream()
-                    .mapToLong(part -> part.row().content().length)
-                    .sum();
+            long length = 0;
+            for (Part part : parts()) {
+                length += part.row().content().length;
+            }
+            return length;
         }
     }
 
@@ -326,8 +329,9 @@ public sealed interface Message {
     record AtomicPush(ReplicaId origin, long first, long last, List<Part> parts) implements AnyPush {
 
         public AtomicEvents.Event event() {
-            return new AtomicEvents.Event(
-                    origin, last, parts.stream().map(part -> part.row.name()).toList());
+            List<String> names = new ArrayList<>(parts.size());
+            parts.forEach(part -> names.add(part.row.name()));
+            return new AtomicEvents.Event(origin, last, names);
         }
     }
 

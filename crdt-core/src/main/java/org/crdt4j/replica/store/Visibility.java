@@ -51,7 +51,7 @@ public final class Visibility {
         if (watcher != null) {
             watcher.accept(entry);
         }
-        if (rules.waitForTheWhole() && entry.close()) {
+        if (rules.waitForTheWhole() && !entry.isClosed() && entry.close()) {
             closed.add(entry);
             if (rules.unpublishesBeforeChange()) {
                 entry.unpublish();

@@ -95,19 +95,9 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         if (codec.limits().maxValueBytes() < SHORT_BYTES || mostBytes() < SHORT_BYTES) {
             return false;
         }
-        return value instanceof Integer || value instanceof Long || (value instanceof String text && isShort(text));
-    }
-
-    private static boolean isShort(String text) {
-        if (text.length() > SHORT_TEXT) {
-            return false;
-        }
-        for (int at = 0; at < text.length(); at++) {
-            if (text.charAt(at) >= Character.MIN_SURROGATE) {
-                return false;
-            }
-        }
-        return true;
+        return value instanceof Integer
+                || value instanceof Long
+                || (value instanceof String text && text.length() <= SHORT_TEXT);
     }
 
     private int mostBytes() {

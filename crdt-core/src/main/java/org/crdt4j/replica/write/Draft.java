@@ -43,7 +43,7 @@ public final class Draft {
 
         final ObjectEntry<T, D, C> entry;
         final ObjectEntry<T, D, C> copy;
-        private final List<D> deltas = new ArrayList<>();
+        private final List<D> deltas = new ArrayList<>(1);
         /* whether the copy may have changes that the deltas lack */
         private boolean isDamaged;
         /* It fails the transaction, even if the application has caught it. */
@@ -83,7 +83,7 @@ public final class Draft {
         /** Returns the join of all deltas. They are joined in pairs, so that many small changes do not take quadratic time. */
         D delta() {
             Interruption.check(interruption);
-            List<D> left = new ArrayList<>(deltas);
+            List<D> left = deltas;
             while (left.size() > 1) {
                 List<D> joined = new ArrayList<>();
                 for (int index = 0; index < left.size(); index += 2) {

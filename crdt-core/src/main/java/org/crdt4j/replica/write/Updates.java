@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
@@ -499,9 +498,9 @@ public final class Updates {
     /* the part of an event on one object */
     private record Part<T extends Crdt<D, C>, D extends Delta<D>, C>(ObjectEntry<T, D, C> entry, D delta, long last) {
 
-        Message.Part message(long previous, Codec codec) {
+        Message.Row row(Codec codec) {
             byte[] content = codec.plain().encode(entry.type().format(), delta);
-            return new Message.Part(previous, last, Message.Row.ofDelta(entry.name(), entry.type(), content));
+            return Message.Row.ofDelta(entry.name(), entry.type(), content);
         }
 
         void apply(ReplicaState state) {
@@ -534,13 +533,15 @@ public final class Updates {
     }
 
     private Message.AnyPush message(List<Part<?, ?, ?>> parts, long eventBefore) {
-        List<Message.Part> messages = parts.stream()
-                .map(part -> part.message(previous(part.entry.clock().contiguous(state.id())), state.codec()))
-                .collect(Collectors.toList());
-        Message.Part plain = messages.get(0);
-        Message.Part only = new Message.Part(
-                plain.previous(), plain.last(), state.openings().stamp(plain.row(), eventBefore + 1));
-        messages.set(0, only);
+        List<Message.Part> messages = new ArrayList<>(parts.size());
+        for (Part<?, ?, ?> part : parts) {
+            Message.Row row = part.row(state.codec());
+            messages.add(new Message.Part(
+                    previous(part.entry.clock().contiguous(state.id())),
+                    part.last,
+                    messages.isEmpty() ? state.openings().stamp(row, eventBefore + 1) : row));
+        }
+        Message.Part only = messages.get(0);
         return messages.size() == 1
                 ? new Message.Push(
                         state.id(), eventBefore + 1, state.identity().lastEvent(), only.previous(), only.row())
