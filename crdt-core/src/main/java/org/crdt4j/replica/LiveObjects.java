@@ -118,10 +118,17 @@ final class LiveObjects implements ObjectAccess {
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R lookUp(
             ReplicatedObject<T, D, C> object, Lookup<? super T, ?, R> query, Object key) {
-        ObjectEntry<T, D, C> entry = replicaLock.isInside() ? null : readable(object);
-        return entry != null
-                ? entry.lookUp(query, key, visibility)
+        R answer = lookUpIfReadable(object, query, key);
+        return answer != null
+                ? answer
                 : ask(object.name(), object.type(), live -> query.inObject().apply(live, key));
+    }
+
+    /** Answers without the replica's lock. Returns null if the object is absent or unreadable, or the caller holds that lock. */
+    <T extends Crdt<D, C>, D extends Delta<D>, C, R> @Nullable R lookUpIfReadable(
+            ReplicatedObject<T, D, C> object, Lookup<? super T, ?, R> query, Object key) {
+        ObjectEntry<T, D, C> entry = replicaLock.isInside() ? null : readable(object);
+        return entry == null ? null : entry.lookUp(query, key, visibility);
     }
 
     /** Returns what the object of a handle has published; null if there is nothing, or the caller has to see its own transaction. */
@@ -154,8 +161,13 @@ final class LiveObjects implements ObjectAccess {
 
     @Override
     public Object readRecord(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
-        Object result = PublishedRecords.find(published(object), query, mapping, classes.all());
+        Object result = publishedRecord(object, query, mapping);
         return result != null ? result : readAndPublish(object, query, mapping);
+    }
+
+    @Nullable
+    Object publishedRecord(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
+        return PublishedRecords.find(published(object), query, mapping, classes.all());
     }
 
     private Object readAndPublish(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {

@@ -105,6 +105,15 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         return () -> {};
     }
 
+    /**
+     * Returns the current replica of an object for a read that needs neither its lock nor code of the application, or null if that read has to
+     * use {@link #with}. The replica may be closed during the read. Within an update, the result must be null.
+     */
+    @InternalApi
+    protected @Nullable Replica forShortRead(String object) {
+        return null;
+    }
+
     /** Called before each change, so that a view can refuse it. */
     protected void checkChangeable() {}
 
@@ -397,12 +406,20 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R lookUp(
                 ReplicatedObject<T, D, C> object, Lookup<? super T, ?, R> query, Object key) {
-            return use(object.name(), replica -> of(replica, object.type()).lookUp(object, query, key));
+            Replica open = forShortRead(object.name());
+            R answer = open == null ? null : open.objects.lookUpIfReadable(object, query, key);
+            return answer != null
+                    ? answer
+                    : use(object.name(), replica -> of(replica, object.type()).lookUp(object, query, key));
         }
 
         @Override
         public Object readRecord(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
-            return use(object.name(), replica -> replica.objects.readRecord(object, query, mapping));
+            Replica open = forShortRead(object.name());
+            Object result = open == null ? null : open.objects.publishedRecord(object, query, mapping);
+            return result != null
+                    ? result
+                    : use(object.name(), replica -> replica.objects.readRecord(object, query, mapping));
         }
 
         @Override

@@ -35,6 +35,7 @@ import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.rights.Unclaimed;
 import org.crdt4j.spaces.snapshot.Transfer;
 import org.crdt4j.spaces.sync.SpaceSync;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A named group of objects, with the handles of a {@link Replica}. A change is made in memory and returns at once. It is stored a moment
@@ -352,6 +353,14 @@ public final class Space extends RoutedObjects {
                 throw engine.strandedRights.explain(loaded, refusal);
             }
         });
+    }
+
+    /* A client has to note each use for its synchronisation. */
+    @InternalApi
+    @Override
+    protected @Nullable Replica forShortRead(String object) {
+        LoadedSpace loaded = engine.client == null ? Caller.forShortRead(engine.spaces.cache, name) : null;
+        return loaded == null ? null : loaded.replica();
     }
 
     private <R> R use(Function<LoadedSpace, R> code) {

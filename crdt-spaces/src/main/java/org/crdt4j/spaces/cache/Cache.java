@@ -53,6 +53,7 @@ public final class Cache<K, V extends Cached> {
     private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long DRAIN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long JUST_USED_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int STEPS_OF_A_RELEASE = 8;
     private static final int REMEMBERED_SIZES = 4_096;
 
@@ -173,6 +174,21 @@ public final class Cache<K, V extends Cached> {
     public @Nullable V acquireIfLoaded(K key) {
         Slot slot = slots.get(key);
         return slot == null ? null : hold(slot, false);
+    }
+
+    /**
+     * Returns a current value without holding it, if a use of it has just ended, and otherwise null. This writes no shared memory. A busy
+     * reader still acquires the value once in a while, which keeps it loaded.
+     */
+    public @Nullable V peekIfJustUsed(K key) {
+        V value = peek(key);
+        return value != null
+                        && !isClosed
+                        && !value.isStale()
+                        && value.isWanted
+                        && System.nanoTime() - value.usedAt < JUST_USED_NANOS
+                ? value
+                : null;
     }
 
     /** Like {@link #acquireIfLoaded}, but never waits or loads. Returns null if the value is stale or the cache is closed. */

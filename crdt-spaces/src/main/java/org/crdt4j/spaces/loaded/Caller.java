@@ -49,6 +49,12 @@ public final class Caller {
         }
     }
 
+    /** Returns a space that this thread may read without holding it; null if a {@link #use} would check or record anything. */
+    public static @Nullable LoadedSpace forShortRead(Cache<String, LoadedSpace> cache, String space) {
+        LoadedSpace loaded = INNERMOST.get() == null && CONFIRMING.get() == null ? cache.peekIfJustUsed(space) : null;
+        return loaded != null && loaded.isOpened() ? loaded : null;
+    }
+
     /** Whether the calling thread holds the lock of a space. */
     public static boolean isInsideASpace() {
         LoadedSpace outer = INNERMOST.get();
