@@ -38,8 +38,8 @@ final class LiveElements<E> {
     boolean add(E element) {
         boolean isNew = !contains(element);
         if (isNew) {
+            snapshot = null; // first, since equals of the application may throw halfway
             elements.put(element, true);
-            snapshot = null;
         }
         return isNew;
     }

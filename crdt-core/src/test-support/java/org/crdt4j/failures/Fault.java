@@ -13,7 +13,7 @@ final class Fault {
     enum Site {
         FUNCTION,
         EQUALITY,
-        WRITER,
+        SERIALIZER,
         LISTENER
     }
 
@@ -36,7 +36,7 @@ final class Fault {
     Fault(Random random) {
         site = Site.values()[random.nextInt(Site.values().length)];
         thrown = KINDS.get(random.nextInt(KINDS.size())).apply("on purpose");
-        call = 1 + random.nextInt(1 + random.nextInt(site == Site.EQUALITY ? 20 : site == Site.WRITER ? 8 : 3));
+        call = 1 + random.nextInt(1 + random.nextInt(site == Site.EQUALITY ? 20 : site == Site.SERIALIZER ? 8 : 3));
     }
 
     /** Throws any exception without declaring it, as Kotlin does. */

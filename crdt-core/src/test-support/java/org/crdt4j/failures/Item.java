@@ -10,8 +10,13 @@ final class Item {
         this.number = number;
     }
 
+    static Item read(Integer number) {
+        Fault.pass(Fault.Site.SERIALIZER);
+        return new Item(number);
+    }
+
     Integer written() {
-        Fault.pass(Fault.Site.WRITER);
+        Fault.pass(Fault.Site.SERIALIZER);
         return number;
     }
 

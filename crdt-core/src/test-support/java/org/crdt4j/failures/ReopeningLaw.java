@@ -23,9 +23,8 @@ import org.crdt4j.replica.ReplicaObjects;
  */
 public final class ReopeningLaw {
 
-    public static final Codec CODEC = Codec.builder()
-            .register(Item.class, 100, Item::written, (Integer number) -> new Item(number))
-            .build();
+    public static final Codec CODEC =
+            Codec.builder().register(Item.class, 100, Item::written, Item::read).build();
 
     private static final int ITEMS = 24;
 
@@ -47,6 +46,11 @@ public final class ReopeningLaw {
 
         /** Returns a peer when it has got all changes. */
         ReplicaObjects peer();
+
+        /** Makes a change at the peer, and returns the call that receives it. Returns null if the application makes no such calls. */
+        default Runnable changeAtPeer(Consumer<ReplicaObjects> change) {
+            return null;
+        }
 
         /** Runs after each call, for example to write a portion of a snapshot. */
         default void afterCall() {}
@@ -110,6 +114,12 @@ public final class ReopeningLaw {
         boolean isTransaction = random.nextInt(4) == 0;
         Runnable call = isTransaction ? () -> way.transaction(change) : () -> change.accept(way.objects());
         Fault fault = new Fault(random);
+        Runnable reception = random.nextInt(6) == 0 ? way.changeAtPeer(change) : null;
+        if (reception != null) {
+            receive(reception, fault, holder.name() + (adds ? " gets " : " loses ") + items);
+            items.forEach(item -> expected.get(holder).put(item.number, adds));
+            return;
+        }
         Throwable failure = fault.during(call);
         history.add(holder.name()
                 + (adds ? " adds " : " removes ")
@@ -129,6 +139,15 @@ public final class ReopeningLaw {
             history.add("stopped and reopened");
             assertTrue(fault.mayStopTheReplica(), "the replica has stopped");
         }
+    }
+
+    /* A transport sends again what has not arrived. */
+    private void receive(Runnable reception, Fault fault, String what) {
+        Throwable failure = fault.during(reception);
+        history.add(what + " from the peer" + (fault.hasHappened() ? ", with " + fault : ""));
+        assertTrue(failure == null || fault.hasHappened(), () -> "a reception has failed without a reason: " + failure);
+        way.recover();
+        reception.run();
     }
 
     /* It also checks the writes that have returned. */

@@ -9,6 +9,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Limits;
+import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
@@ -20,6 +21,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.Opening;
 import org.crdt4j.replica.message.Stamps;
+import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,24 @@ public final class Journal implements Upkeep {
         this.assemblies = assemblies;
         this.storage = storage;
         this.keepsNothing = storage == Storage.none();
+        state.onFailedJoin(this::joinFailed);
+    }
+
+    /* Most joins can simply be repeated, and a value of a peer should not stop a replica. But a snapshot of an object that is ahead of its
+     * clock could not be read, and an operation counts as delivered before it takes effect. */
+    private void joinFailed(ObjectEntry<?, ?, ?> entry, Throwable failure) {
+        if (failure instanceof OutOfMemoryError) {
+            stop(failure);
+        } else if (!keepsNothing
+                && (entry.operations().isPresent() ? !(failure instanceof CrdtException) : isAheadOfItsClock(entry))) {
+            stop(failure);
+        }
+    }
+
+    private static boolean isAheadOfItsClock(ObjectEntry<?, ?, ?> entry) {
+        boolean[] isAhead = {false};
+        entry.forEachDot((origin, event) -> isAhead[0] |= !entry.clock().covers(origin, event));
+        return isAhead[0];
     }
 
     /** Whether there is no storage, so that the replica cannot be reopened. */

@@ -2,6 +2,7 @@
 package org.crdt4j.replica.store;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.MutableCausalContext;
@@ -39,6 +40,7 @@ public final class ReplicaState {
     private final EventsBeyond beyond;
     private final ValueChecks valueChecks = new ValueChecks();
 
+    private BiConsumer<ObjectEntry<?, ?, ?>, Throwable> failedJoins = (entry, failure) -> {};
     private boolean hasNewOwnTimes;
     private int keptEmptyObjects;
 
@@ -258,7 +260,12 @@ public final class ReplicaState {
         if (!origin.equals(id())) {
             objects.beforeJoin(entry);
         }
-        entry.joinContent(delta);
+        try {
+            entry.joinContent(delta);
+        } catch (Throwable failure) {
+            joinFailed(entry, failure);
+            throw failure;
+        }
         entry.clock().fill(origin, event);
         entry.clock().addAll(context);
         changed(entry);
@@ -269,6 +276,16 @@ public final class ReplicaState {
             entry.clock().vector().forEach((seen, latest) -> reindex(entry, seen, clockBefore.get(seen)));
         }
         entry.noteRemovals(delta, origin, event);
+    }
+
+    /** Sets what decides whether the replica can go on after a join has thrown. */
+    public void onFailedJoin(BiConsumer<ObjectEntry<?, ?, ?>, Throwable> handler) {
+        failedJoins = handler;
+    }
+
+    /** Must be called if a join throws, since that may have changed the object halfway. */
+    public void joinFailed(ObjectEntry<?, ?, ?> entry, Throwable failure) {
+        failedJoins.accept(entry, failure);
     }
 
     /** Updates the change index after a row has advanced an object's clock. */

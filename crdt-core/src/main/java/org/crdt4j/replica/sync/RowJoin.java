@@ -167,7 +167,12 @@ public final class RowJoin implements Assemblies.Join {
         state.add(entry);
         DotCover senderSaw = state.settings().rules().senderSaw(row.clock(), header.or(row.floor()));
         state.objects().beforeJoin(entry);
-        entry.join(row, decoded.value(), senderSaw);
+        try {
+            entry.join(row, decoded.value(), senderSaw);
+        } catch (Throwable failure) {
+            state.joinFailed(entry, failure);
+            throw failure;
+        }
         entry.noteRemovals(row, decoded.value(), before, senderSaw);
         if (!before.isEmpty()) { // no clock shows what the floor has removed
             state.received().emptiedBy(row.floor());

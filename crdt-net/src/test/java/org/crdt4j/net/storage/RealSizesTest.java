@@ -12,11 +12,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.crdt4j.failures.ReopeningLaw;
 import org.crdt4j.failures.StoredReplica;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +160,11 @@ final class RealSizesTest {
             super.reopen();
             assertLoadAt(replica);
             startNode();
+        }
+
+        @Override
+        public Runnable changeAtPeer(Consumer<ReplicaObjects> change) {
+            return node == null ? super.changeAtPeer(change) : null;
         }
 
         @Override
