@@ -124,6 +124,7 @@
     <!-- The newest one that runs on Maven 3.8. -->
     <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
     <jacoco-maven-plugin.version>0.8.15</jacoco-maven-plugin.version>
+    <maven-antrun-plugin.version>3.1.0</maven-antrun-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
@@ -483,6 +484,7 @@
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <detectOfflineLinks>false</detectOfflineLinks>
+            <sourcepath>${project.build.directory}/javadoc-sources</sourcepath>
           </configuration>
           <executions>
             <execution>
@@ -586,6 +588,37 @@
                   </excludes>
                 </bannedDependencies>
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Javadoc cannot filter by an annotation. It reads a copy of the sources in which each @InternalApi has the tag @hidden. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${maven-antrun-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>hide-internal-api</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.javadoc.skip}</skip>
+              <target>
+                <delete dir="${project.build.directory}/javadoc-sources"/>
+                <copy todir="${project.build.directory}/javadoc-sources" encoding="UTF-8">
+                  <fileset dir="${project.basedir}/src/main/java" erroronmissingdir="false"/>
+                  <fileset dir="${project.basedir}/src/main/module" erroronmissingdir="false"/>
+                  <filterchain>
+                    <tokenfilter>
+                      <filetokenizer/>
+                      <replaceregex pattern="^((?: *@.*\R)* *@InternalApi\b)" replace="/** @hidden */ \1" flags="gm"/>
+                    </tokenfilter>
+                  </filterchain>
+                </copy>
+              </target>
             </configuration>
           </execution>
         </executions>

@@ -19,6 +19,7 @@ public interface SerializableObject extends Serializable {
     Object value();
 
     /** Returns the value for Jackson. The content of a register replaces its {@code Optional}, for which Jackson 2 would need a module. */
+    @InternalApi
     @JsonValue
     default @Nullable Object jsonValue() {
         return withoutOptionals(value());

@@ -127,6 +127,7 @@ final class OpAddWinsSetTest {
     }
 
     @Test
+    @SuppressWarnings("CheckReturnValue") // the operations are only prepared
     void preparing_changesNothing() {
         OpAddWinsSet<String> set = new OpAddWinsSet<>();
         set.add("x");

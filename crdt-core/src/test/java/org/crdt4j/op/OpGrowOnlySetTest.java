@@ -31,6 +31,7 @@ final class OpGrowOnlySetTest {
     }
 
     @Test
+    @SuppressWarnings("CheckReturnValue") // the operations are only prepared
     void preparing_changesNothing_andAddingAgainIsNotReported() {
         replicas.a().add("x");
         replicas.assertBoth(Set.of());

@@ -251,6 +251,7 @@ final class MovableTreeTest {
     }
 
     @Test
+    @SuppressWarnings("CheckReturnValue") // the operations are only prepared
     void preparing_refusesWhatCannotBe() {
         start();
         byAnn(2_000, tree -> tree.add("w", "z"));

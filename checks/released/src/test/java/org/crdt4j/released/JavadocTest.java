@@ -114,7 +114,7 @@ final class JavadocTest {
     }
 
     @Test
-    void eachType_isInOneGroupOfItsOverview_andInternalOnlyIfItIsAnnotated() throws IOException {
+    void eachType_isInOneGroupOfItsOverview_unlessItIsInternal() throws IOException {
         List<String> problems = new ArrayList<>();
         Set<String> unchecked = new TreeSet<>(WITH_OVERVIEW);
         for (var module : TYPES.entrySet()) {
@@ -140,11 +140,11 @@ final class JavadocTest {
             Boolean isInternal = unlisted.remove(match.group(2));
             if (isInternal == null) {
                 problems.add(match.group(2) + " is listed twice, or is not an exported type");
-            } else if (group.isEmpty() || isInternal != group.equals("internal")) {
-                problems.add(match.group(2) + (isInternal ? " is" : " is not") + " @InternalApi, but in the group '"
-                        + group + "'");
+            } else if (group.isEmpty() || isInternal) {
+                problems.add(match.group(2) + " is in no group, or is @InternalApi, which the Javadoc leaves out");
             }
         }
+        unlisted.values().removeIf(isInternal -> isInternal);
         unlisted.keySet().forEach(type -> problems.add("add " + type + " to a group in " + overview));
         return problems;
     }
