@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -64,7 +65,7 @@ import org.jspecify.annotations.Nullable;
 @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 @SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<AddWinsSet<E>>, SerializableObject {
+        implements ReadableSet<E>, Iterable<E>, Mergeable<AddWinsSet<E>>, SerializableObject {
 
     /* An element is in the set as long as it has a dot. An add replaces its dots with a new one, so there is usually one dot; an element
      * that was added concurrently has one for each add that is not superseded. */
@@ -130,6 +131,12 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
     @Override
     public Set<E> value() {
         return frozenStore().keys();
+    }
+
+    /** Iterates over {@link #value}, so the set may be changed meanwhile. */
+    @Override
+    public Iterator<E> iterator() {
+        return value().iterator();
     }
 
     /**

@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.DefaultSerializer;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.causality.VersionVector;
@@ -42,7 +43,7 @@ import org.crdt4j.serial.VersionedCrdtSerializer;
 @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 @SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<GrowOnlySet<E>>, SerializableObject {
+        implements ReadableSet<E>, Iterable<E>, Mergeable<GrowOnlySet<E>>, SerializableObject {
 
     private static final LatticeType<GrowOnlySet<Object>, Elements<Object>, SetChange<Object>> TYPE =
             new LatticeType<>("grow-only-set", Elements.none(), GrowOnlySet::new, Elements.format());
@@ -98,6 +99,12 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
     @Override
     public Set<E> value() {
         return live.snapshot().all();
+    }
+
+    /** Iterates over {@link #value}, so the set may be changed meanwhile. */
+    @Override
+    public Iterator<E> iterator() {
+        return value().iterator();
     }
 
     /**

@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.DefaultSerializer;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 @SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<LastWriterWinsSet<E>>, SerializableObject {
+        implements ReadableSet<E>, Iterable<E>, Mergeable<LastWriterWinsSet<E>>, SerializableObject {
 
     /* An element holds the concurrent writes that are not superseded: TRUE for an add, null for a remove. The join keeps all of them,
      * because dropping the losers would not be associative. */
@@ -142,6 +143,12 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
     @Override
     public Set<E> value() {
         return TimedWrites.asMap(frozenStore()).keySet();
+    }
+
+    /** Iterates over {@link #value}, so the set may be changed meanwhile. */
+    @Override
+    public Iterator<E> iterator() {
+        return value().iterator();
     }
 
     /** Adds an element with the present time. */

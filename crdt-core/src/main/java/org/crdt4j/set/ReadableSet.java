@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
-import java.util.Iterator;
 import java.util.Set;
 
 /** The queries that all sets share, state-based or operation-based. */
-public interface ReadableSet<E> extends Iterable<E> {
+public interface ReadableSet<E> {
 
     /** Returns whether an element is in the set. */
     boolean contains(Object element);
@@ -26,10 +25,4 @@ public interface ReadableSet<E> extends Iterable<E> {
      * @return an immutable snapshot
      */
     Set<E> value();
-
-    /** Iterates over {@link #value}, so the set may be changed meanwhile. */
-    @Override
-    default Iterator<E> iterator() {
-        return value().iterator();
-    }
 }

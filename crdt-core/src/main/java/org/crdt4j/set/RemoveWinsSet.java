@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.DefaultSerializer;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +62,7 @@ import org.jspecify.annotations.Nullable;
 @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 @SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<RemoveWinsSet<E>>, SerializableObject {
+        implements ReadableSet<E>, Iterable<E>, Mergeable<RemoveWinsSet<E>>, SerializableObject {
 
     /* An element holds its latest events, see RemoveWins; each add and each remove has a dot. size is the number of present elements, or -1
      * until size() is called.
@@ -181,6 +182,12 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         return snapshot.<Boolean>asMap(
                         (element, events) -> isIn(events) ? true : null, () -> known < 0 ? sizeOf(snapshot) : known)
                 .keySet();
+    }
+
+    /** Iterates over {@link #value}, so the set may be changed meanwhile. */
+    @Override
+    public Iterator<E> iterator() {
+        return value().iterator();
     }
 
     /**

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import java.io.Serializable;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -52,7 +53,7 @@ import org.crdt4j.serial.VersionedCrdtSerializer;
 @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 @SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
 public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, SetChange<E>>
-        implements ReadableSet<E>, Mergeable<TwoPhaseSet<E>>, SerializableObject {
+        implements ReadableSet<E>, Iterable<E>, Mergeable<TwoPhaseSet<E>>, SerializableObject {
 
     /* The phases of an element (absent, present, removed) form a chain, and the join is the later one. An element is in at most one of the
      * two sets: a removed element need not be recorded as added too. */
@@ -121,6 +122,12 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     @Override
     public Set<E> value() {
         return present.snapshot().all();
+    }
+
+    /** Iterates over {@link #value}, so the set may be changed meanwhile. */
+    @Override
+    public Iterator<E> iterator() {
+        return value().iterator();
     }
 
     /**
