@@ -618,6 +618,12 @@
                     </tokenfilter>
                   </filterchain>
                 </copy>
+                <concat destfile="${project.build.directory}/javadoc-module-option">
+                  <fileset dir="${project.basedir}" includes="src/main/java/module-info.java"/>
+                  <filterchain>
+                    <containsregex pattern="^module (\S+).*" replace="--module \1"/>
+                  </filterchain>
+                </concat>
               </target>
             </configuration>
           </execution>
@@ -627,6 +633,32 @@
   </build>
 
   <profiles>
+    <!-- With a source path, the Javadoc plugin names every file. Naming the module instead leaves out the packages that it does not export. -->
+    <profile>
+      <id>javadoc-of-a-module</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/java/module-info.java</exists>
+        </file>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-javadoc-plugin</artifactId>
+              <configuration>
+                <sourceFileIncludes>
+                  <sourceFileInclude>module-info.java</sourceFileInclude>
+                </sourceFileIncludes>
+                <!-- Unlike additionalOptions, this is put on the command line, where a file of options is allowed. -->
+                <additionalJOption>@${project.build.directory}/javadoc-module-option</additionalJOption>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile>
       <id>unpublished</id>
       <activation>
