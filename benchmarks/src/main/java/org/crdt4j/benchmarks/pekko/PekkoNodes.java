@@ -9,6 +9,9 @@ import org.apache.pekko.persistence.typed.ReplicaId;
 /** The node addresses of the replicas. */
 final class PekkoNodes {
 
+    /** A decoded address gets the name of the system that reads it, so that system needs this name too. */
+    static final String SYSTEM = "benchmarks";
+
     private static final int HOSTS = 250;
     private static final int FIRST_PORT = 2552;
 
@@ -22,7 +25,6 @@ final class PekkoNodes {
     static SelfUniqueAddress node(int replica) {
         String host = "10.0.0." + (1 + replica % HOSTS);
         int port = FIRST_PORT + replica / HOSTS;
-        return new SelfUniqueAddress(
-                UniqueAddress.apply(Address.apply("pekko", "benchmarks", host, port), 1000L + replica));
+        return new SelfUniqueAddress(UniqueAddress.apply(Address.apply("pekko", SYSTEM, host, port), 1000L + replica));
     }
 }

@@ -14,7 +14,7 @@ import org.crdt4j.benchmarks.subject.WireSubject;
 public final class PekkoSetWire implements WireSubject {
 
     private final ActorSystem system = ActorSystem.create(
-            "wire",
+            PekkoNodes.SYSTEM,
             ConfigFactory.parseString("pekko.loglevel=OFF, pekko.stdout-loglevel=OFF, pekko.actor.provider=local")
                     .withFallback(ConfigFactory.load()));
     private final ReplicatedDataSerializer serializer = new ReplicatedDataSerializer((ExtendedActorSystem) system);
