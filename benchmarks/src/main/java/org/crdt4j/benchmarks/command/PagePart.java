@@ -10,10 +10,12 @@ import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.PerformancePage;
 import org.crdt4j.benchmarks.report.PerformancePage.Cell;
 import org.crdt4j.benchmarks.report.Section;
+import org.crdt4j.benchmarks.service.Provider;
 
 /** The parts of the page on performance. Each is measured and stored by itself, so that it can fail and be repeated alone. */
 enum PagePart {
     PLAIN(Section.PLAIN),
+    SERVICE(Section.SERVICE),
     UPDATES(Section.UPDATES, Section.TEXT),
     OBJECTS(Section.OBJECTS, Section.STORAGE),
     NODES(Section.PAIR, Section.CLUSTER),
@@ -47,7 +49,7 @@ enum PagePart {
 
     /** Returns whether a run without {@code --only} measures it. Such a run keeps the stored figures of the other parts. */
     boolean isMeasuredByDefault() {
-        return this != KEYSTROKES && this != CONFIRMED && this != PLAIN;
+        return this != KEYSTROKES && this != CONFIRMED && this != PLAIN && this != SERVICE;
     }
 
     List<Cell> cells(PerformancePage page) {
@@ -60,14 +62,16 @@ enum PagePart {
     List<Step> steps(PerformancePage page, boolean isSmoke) {
         return cells(page).stream()
                 .filter(cell -> cell.measure().isTimed())
-                .map(cell -> new Step(cell.measure(), parameters(cell), isSmoke ? Effort.SMOKE : effort(cell)))
+                .map(cell -> this == SERVICE
+                        ? ServiceSteps.one(cell.measure(), Provider.valueOf(cell.contender()), cell.size(), isSmoke)
+                        : new Step(cell.measure(), parameters(cell), isSmoke ? Effort.SMOKE : effort(cell)))
                 .toList();
     }
 
     /** Returns the programs that measure the other cells. */
     List<Probe> probes() {
         return switch (this) {
-            case PLAIN, UPDATES, CACHE -> List.of();
+            case PLAIN, SERVICE, UPDATES, CACHE -> List.of();
             case OBJECTS ->
                 List.of(
                         Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),

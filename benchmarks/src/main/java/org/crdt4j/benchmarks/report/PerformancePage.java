@@ -26,6 +26,8 @@ public final class PerformancePage {
     private static final String ORIGIN = "{{origin}}";
     private static final Pattern PLACE = Pattern.compile("\\{\\{(.*?)}}");
     private static final Pattern CELL = Pattern.compile("(\\w+)(?: ([A-Z]\\w*))?(?: (\\d+))?( /s)?");
+    private static final Pattern SECTION = Pattern.compile("(?ms)^## .*?(?=^## |\\z)");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\|.*\\R");
     private static final MathContext PRECISION = new MathContext(2);
 
     /* Plain code does less work, and KRYO is this library in the Kryo of an application. */
@@ -92,11 +94,22 @@ public final class PerformancePage {
                 .toList();
     }
 
-    /** {@return the page with the figures of a result} */
+    /** {@return the page with the figures of a result} A section or a row of which nothing was measured is left out. */
     public String render(SuiteResult result) {
-        return PLACE.matcher(template)
+        String measured =
+                withoutUnmeasured(ROW, withoutUnmeasured(SECTION, template, result.results()), result.results());
+        return PLACE.matcher(measured)
                 .replaceAll(place -> Matcher.quoteReplacement(
                         place.group().equals(ORIGIN) ? result.source() : text(Cell.parse(place), result.results())));
+    }
+
+    private static String withoutUnmeasured(Pattern parts, String text, Results results) {
+        return parts.matcher(text).replaceAll(part -> {
+            List<Cell> cells = new PerformancePage(part.group()).cells();
+            boolean isShown = cells.isEmpty()
+                    || cells.stream().anyMatch(cell -> cell.in(results).isPresent());
+            return isShown ? Matcher.quoteReplacement(part.group()) : "";
+        });
     }
 
     private static String text(Cell cell, Results results) {

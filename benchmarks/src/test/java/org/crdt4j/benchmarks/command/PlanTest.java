@@ -114,10 +114,13 @@ class PlanTest {
     }
 
     @Test
-    void onlyThreePartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
+    void onlyFourPartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
         for (PagePart part : PagePart.values()) {
             assertEquals(
-                    part != PagePart.KEYSTROKES && part != PagePart.CONFIRMED && part != PagePart.PLAIN,
+                    part != PagePart.KEYSTROKES
+                            && part != PagePart.CONFIRMED
+                            && part != PagePart.PLAIN
+                            && part != PagePart.SERVICE,
                     Request.parse(List.of("--page")).wants(part),
                     part::title);
             assertTrue(Request.parse(List.of("--page", "--only", part.title())).wants(part), part::title);

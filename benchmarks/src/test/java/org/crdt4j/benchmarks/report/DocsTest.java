@@ -24,7 +24,7 @@ class DocsTest {
     @Test
     void page_isWhatTheStoredResultSays_andShort() throws IOException {
         assertFalse(new Docs(REPOSITORY).stale().contains(Docs.PAGE), "run ./crdt bench --docs and commit the page");
-        assertTrue(Files.size(REPOSITORY.resolve(Docs.PAGE)) <= 10_000);
+        assertTrue(Files.size(REPOSITORY.resolve(Docs.PAGE)) <= 12_500);
     }
 
     @Test
@@ -75,6 +75,17 @@ class DocsTest {
                 "1 ms, **380 µs**, 15,000,000, 86 B, 1.2 kB, not measured;"
                         + " 2 shared cores & more; JDK 17.0.15; commit abc1234; 2026-01-02",
                 page.render(result));
+    }
+
+    @Test
+    void sectionOrRowWithoutAnyFigure_isLeftOut() {
+        SuiteResult result = SuiteResult.of(ReportTest.run("""
+            [{"measure": "cluster-bytes", "size": 0, "contender": "OURS", "bytes": 86}]
+            """));
+        PerformancePage page = new PerformancePage(
+                "## A\n{{CLUSTER_IDLE}}\n## B\n| head |\n| {{CLUSTER_P99}} |\n| {{CLUSTER_BYTES}} |\n## C\n");
+
+        assertEquals("## B\n| head |\n| 86 B |\n## C\n", page.render(result));
     }
 
     @Test
