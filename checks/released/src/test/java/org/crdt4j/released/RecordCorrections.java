@@ -99,6 +99,11 @@ final class RecordCorrections {
                 }
             });
         }
+        if (isRemovedBesideAnEdit("")
+                && !shown.containsKey("find")
+                && below("json").isEmpty()) {
+            correct("deleted document without content", () -> drop("json"));
+        }
         return shown;
     }
 
