@@ -37,6 +37,7 @@ import org.crdt4j.replica.compaction.ForgetAfter;
 import org.crdt4j.replica.compaction.LateChanges;
 import org.crdt4j.replica.compaction.Retention;
 import org.crdt4j.replica.compaction.TraceWarning;
+import org.crdt4j.replica.compaction.Unattended;
 import org.crdt4j.replica.exchange.ExchangeFile;
 import org.crdt4j.replica.exchange.Incoming;
 import org.crdt4j.replica.exchange.Reception;
@@ -164,7 +165,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
         /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
         clock = new ClockCorrection(name, state, updates, lookup);
-        Retention retention = new Retention(state, time, builder.retention);
+        Retention retention =
+                new Retention(state, time, builder.retention, () -> unconfirmed.existBefore(Long.MAX_VALUE));
         retirement = new RetirementCoordinator(
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
         automation = newAutomation(builder);
@@ -188,6 +190,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         Upkeep lateChanges = builder.role == Role.COPY
                 ? Upkeep.NONE
                 : new LateChanges(name, state, replicaLock.calls, builder.lateChangeListeners);
+        TraceWarning traceWarning = newTraceWarning(builder);
+        Upkeep unattended = builder.role == Role.INDEPENDENT
+                ? new Unattended(state, journal, time, retention, automation, traceWarning)
+                : Upkeep.NONE;
         upkeep = Upkeep.inOrder(
                 clock,
                 expiry,
@@ -199,10 +205,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 conflicts,
                 automation,
                 lateChanges,
-                newTraceWarning(builder),
+                traceWarning == null ? Upkeep.NONE : traceWarning,
                 mending,
+                unattended,
                 journal);
-        Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, lateChanges, journal);
+        Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, lateChanges, unattended, journal);
         objects = new LiveObjects(
                 state.objects(),
                 state.visibility(),
@@ -218,6 +225,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         restore(builder.storage);
         expiry.opened(builder.maxSkew);
         state.takeLateChanges(); // they were reported when they arrived
+        upkeep.afterOpening();
         journal.snapshots.opened();
     }
 
@@ -313,9 +321,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return created;
     }
 
-    private Upkeep newTraceWarning(ReplicaBuilder builder) {
+    private @Nullable TraceWarning newTraceWarning(ReplicaBuilder builder) {
         boolean isDefault = builder.forgetting() == null && builder.compactsAutomatically;
-        return isDefault && builder.role == Role.INDEPENDENT ? new TraceWarning(name, state) : Upkeep.NONE;
+        return isDefault && builder.role == Role.INDEPENDENT ? new TraceWarning(name, state) : null;
     }
 
     private Listeners newListeners() {
@@ -715,6 +723,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * records stay
      */
     public void checkpoint() {
+        synchronized (lock) {
+            replicaLock.checkReady();
+            upkeep.beforeCheckpoint();
+        }
         journal.snapshots.writeNew(replicaLock::checkReady);
     }
 
@@ -732,7 +744,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * ReplicaBuilder#forgetAfter} it also drops the traces of data that was removed before that time. A node of crdt-net does all this by itself.
      *
      * <p>With a transport of your own, call it once at each replica: {@link #digest} and {@link #receive} then find out what all replicas have,
-     * and do the work. A replica without peers calls it at intervals. Other threads can change the replica between its portions.
+     * and do the work. A replica without peers needs it, at intervals, only for reset counters and watermarks. Other threads can change the replica between its portions.
      */
     public void compact() {
         compaction().now();
@@ -954,7 +966,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @Override
     public void close() {
         replicaLock.close(() -> {
-            expiry.beforeClose();
+            upkeep.beforeClose();
             waiters.wakeAll();
             objects.closeListeners.close();
         });

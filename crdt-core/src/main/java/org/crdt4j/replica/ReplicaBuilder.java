@@ -184,6 +184,9 @@ public final class ReplicaBuilder {
      * Sets how long an empty object is kept, one hour by default. With a peer that was offline for longer, the replica compares all names;
      * no data is lost. After the same time, a deleted operation-based object shrinks to a few bytes.
      *
+     * <p>The time continues over a restart if the replica was closed. A replica without a node drops the objects when it is next changed.
+     * Until a peer has confirmed its changes since a restart, it keeps up to 1,000 of them, because it needs them to repair an unnoticed restore.
+     *
      * @param newRetention the time
      */
     public ReplicaBuilder retention(Duration newRetention) {
@@ -246,7 +249,7 @@ public final class ReplicaBuilder {
      * }</pre>
      *
      * <p>A change that arrives within this time gets the same result as without the setting. An older one is still kept, and all replicas still
-     * agree, but removed data may return with it; {@link #onLateChange} tells you. The work is done by a node, or else by {@link Replica#digest},
+     * agree, but removed data may return with it; {@link #onLateChange} tells you. The work is done by a node, or else by updates, received messages, {@link Replica#digest},
      * {@link Replica#deltasSince} and {@link Replica#compact()}, which then may make events.
      *
      * <p>These events record the age of traces and remove them. Listeners do not hear them, and the history of a space shows them as

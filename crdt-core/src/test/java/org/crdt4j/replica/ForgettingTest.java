@@ -367,9 +367,9 @@ final class ForgettingTest {
         }
         plain.expire();
         cluster.advance(Duration.ofHours(1));
-        plain.expire();
 
-        assertEquals(1, logOf(plain::digest).size());
+        assertEquals(1, logOf(plain::expire).size());
+        assertEquals(List.of(), logOf(plain::digest));
     }
 
     @Test

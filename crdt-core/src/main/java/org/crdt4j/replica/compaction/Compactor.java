@@ -217,6 +217,13 @@ public final class Compactor {
         return begin(true);
     }
 
+    /** Like {@link #start}, but it does not assume that all peers are known. */
+    boolean startToForget() {
+        passedAt = now();
+        tracker.count(passedAt);
+        return isRunning() || begin(false);
+    }
+
     private boolean begin(boolean arePeersKnown) {
         if (!watermarks.areReadable()) {
             return false; // what they protect is unknown

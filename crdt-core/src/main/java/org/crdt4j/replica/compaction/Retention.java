@@ -3,6 +3,10 @@ package org.crdt4j.replica.compaction;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.message.EmptySince;
+import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
@@ -12,12 +16,17 @@ public final class Retention implements Upkeep {
 
     private static final long MILLIS_BETWEEN_TICKS = 60_000;
 
+    /* After an unnoticed restore, events cannot move to a new identity if their object was dropped. So a few such objects stay. */
+    private static final int KEPT_WHILE_UNCONFIRMED = 1_000;
+
     private final ReplicaState state;
     private final Clock time;
     private final long millis;
+    private final BooleanSupplier hasUnconfirmedEvents;
     private long collectedAt;
 
-    public Retention(ReplicaState state, Clock time, Duration retention) {
+    public Retention(ReplicaState state, Clock time, Duration retention, BooleanSupplier hasUnconfirmedEvents) {
+        this.hasUnconfirmedEvents = hasUnconfirmedEvents;
         this.state = state;
         this.time = time;
         this.millis = retention.toMillis();
@@ -36,5 +45,32 @@ public final class Retention implements Upkeep {
         collectedAt = time.millis();
         state.counters()
                 .add(Metric.COLLECTED, state.collect(time.millis(), millis).size());
+    }
+
+    /** Collects at a replica that is not exchanging digests. */
+    void collectUnattended() {
+        if (!waitsForPeer()) {
+            state.counters()
+                    .add(
+                            Metric.COLLECTED,
+                            state.collectKnown(time.millis(), millis).size());
+        }
+    }
+
+    /* The retention must not even begin, or the first digest would drop the objects before the peer can answer it. */
+    private boolean waitsForPeer() {
+        return state.objects().emptyCount() <= KEPT_WHILE_UNCONFIRMED && hasUnconfirmedEvents.getAsBoolean();
+    }
+
+    /** Stores since when objects have been empty. */
+    void storeAges(Journal journal) {
+        if (waitsForPeer()) {
+            return;
+        }
+        for (EmptySince note : state.objects()
+                .emptySince(millis, time.millis(), state.received().floor())) {
+            byte[] record = state.codec().encode(MessageFormat.INSTANCE, note.toMessage());
+            journal.append(() -> record);
+        }
     }
 }

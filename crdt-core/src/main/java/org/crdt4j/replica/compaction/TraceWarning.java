@@ -27,6 +27,9 @@ public final class TraceWarning implements Upkeep {
     /* Counting visits all data, so it is done only when the events have grown by half. */
     private long nextAtEvents = MANY;
 
+    /* A count after an update may fall into the middle of a job, so it does not put off the one with the next digest. */
+    private long nextAfterChange = MANY;
+
     public TraceWarning(String replica, ReplicaState state) {
         this.replica = replica;
         this.state = state;
@@ -40,7 +43,16 @@ public final class TraceWarning implements Upkeep {
         }
     }
 
-    private static long eventsOf(ReplicaState state) {
+    /** Counts if that is due, at a replica that is not exchanging digests. */
+    void checkUnattended() {
+        long events = eventsOf(state);
+        if (events >= nextAfterChange && nextAtEvents != Long.MAX_VALUE) {
+            nextAfterChange = events + events / 2;
+            nextAtEvents = warn(replica, state) ? Long.MAX_VALUE : nextAtEvents;
+        }
+    }
+
+    static long eventsOf(ReplicaState state) {
         long[] events = {0};
         state.version().forEach((origin, last) -> events[0] += last);
         return events[0];

@@ -11,7 +11,8 @@
  *   <li>{@code Passes} is the default compaction. {@code Watermarks} knows below which time no write will come.
  *   <li>{@code Forgetting} drops traces by their age, which it knows from the milestones on the {@code Timeline}. {@code LateChanges} tells
  *       the application of a change that needed a forgotten trace, and {@code TraceWarning} of many traces that are kept.
- *   <li>{@code Retention} drops the objects that have been empty for long, as upkeep before each digest.
+ *   <li>{@code Retention} drops the objects that have been empty for long.
+ *   <li>{@code Unattended} starts all this after changes, while no node ticks and no transport asks for digests.
  * </ul>
  *
  * <p>Invariants:

@@ -366,6 +366,7 @@ public final class Expiry implements Upkeep {
     }
 
     /** Stores what only the memory knows: which entries have expired, and the age of the last changes. Never throws. */
+    @Override
     public void beforeClose() {
         if (journal.keepsNothing() || journal.hasFailed() || !takesPart()) {
             return;

@@ -14,6 +14,7 @@ public final class Fingerprints {
     private final EmptyObjects empty;
     private final List<ObjectEntry<?, ?, ?>> changed = new ArrayList<>(0);
     private Fingerprint visible = Fingerprint.ZERO;
+    private int forgotten;
 
     Fingerprints(ReplicaSettings settings, ObjectStore objects, EmptyObjects empty) {
         this.settings = settings;
@@ -33,11 +34,14 @@ public final class Fingerprints {
         visible = visible.plus(entry.count(fingerprint));
     }
 
-    /** Removes an object that is being replaced or packed. */
+    /** Removes an object that is being replaced, packed or dropped. */
     void forget(ObjectEntry<?, ?, ?> entry) {
         count(entry, Fingerprint.ZERO);
         if (!changed.isEmpty() && changed.get(changed.size() - 1) == entry) { // so that loading many needs no memory
             changed.remove(changed.size() - 1);
+        } else if (++forgotten > changed.size() / 4) { // a replica without peers may never count
+            changed.removeIf(ObjectEntry::isCounted);
+            forgotten = 0;
         }
     }
 
@@ -46,7 +50,7 @@ public final class Fingerprints {
         for (ObjectEntry<?, ?, ?> entry : changed) {
             if (!entry.isCounted()) {
                 visible = visible.plus(entry.recount(settings.secret()));
-                empty.changed(entry);
+                empty.check(entry);
             }
         }
         changed.clear();

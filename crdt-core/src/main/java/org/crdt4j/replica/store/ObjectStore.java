@@ -30,6 +30,7 @@ import org.crdt4j.crdt.Stability;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.platform.Streams;
+import org.crdt4j.replica.message.EmptySince;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -133,7 +134,7 @@ public final class ObjectStore {
         if (unpacked == null) {
             return entry;
         }
-        empty.compacted(unpacked);
+        empty.check(unpacked);
         return unpacked;
     }
 
@@ -354,6 +355,7 @@ public final class ObjectStore {
     /** Must be called after every change of an object. */
     void changed(ObjectEntry<?, ?, ?> entry) {
         fingerprints.changed(entry);
+        empty.changed(entry);
         noteIfRival(entry.name());
         followers.accept(entry);
         if (entry.isInternal) {
@@ -486,19 +488,31 @@ public final class ObjectStore {
     public void compact(ObjectEntry<?, ?, ?> entry, Stability stability) {
         beforeChange(entry);
         entry.compact(stability);
-        empty.compacted(entry);
+        empty.check(entry);
         noteMendingRequest(entry);
     }
 
     /** Lets the retention of an empty object count from an earlier time. It would otherwise begin again at each start of the replica. */
     public void unchangedSince(ObjectEntry<?, ?, ?> entry, long millis) {
-        fingerprints.recount();
         empty.unchangedSince(entry, millis);
     }
 
     /** Returns the objects that have been empty for this long. Visits only empty ones. */
     List<ObjectEntry<?, ?, ?>> emptyFor(long millis, long nowMillis) {
-        fingerprints.recount();
         return empty.emptyFor(millis, nowMillis);
+    }
+
+    /** Returns about how many objects are empty. */
+    public int emptyCount() {
+        return empty.size();
+    }
+
+    /** Returns since when objects have been empty, as notes for the storage. */
+    public List<EmptySince> emptySince(long retentionMillis, long nowMillis, VersionVector floor) {
+        return empty.notes(retentionMillis, nowMillis, floor);
+    }
+
+    public void restore(EmptySince note) {
+        empty.restore(note);
     }
 }

@@ -314,6 +314,12 @@ public final class ReplicaState {
      * instead. Visits no others.
      */
     public List<ObjectEntry<?, ?, ?>> collect(long nowMillis, long retentionMillis) {
+        objects.fingerprints().recount();
+        return collectKnown(nowMillis, retentionMillis);
+    }
+
+    /** Like {@link #collect}, but computes no fingerprints, for which large objects would keep an earlier state. */
+    public List<ObjectEntry<?, ?, ?>> collectKnown(long nowMillis, long retentionMillis) {
         List<ObjectEntry<?, ?, ?>> due = objects.emptyFor(retentionMillis, nowMillis);
         due.forEach(entry -> objects.pack(entry, version()));
         List<ObjectEntry<?, ?, ?>> dropped = due.stream()
@@ -328,6 +334,7 @@ public final class ReplicaState {
                     .toList();
         }
         for (ObjectEntry<?, ?, ?> entry : dropped) {
+            objects.fingerprints().forget(entry);
             objects.remove(entry);
             VersionVector last = entry.clock().vector();
             last.forEach(history.index()::remove);

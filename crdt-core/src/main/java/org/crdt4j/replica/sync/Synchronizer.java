@@ -10,6 +10,7 @@ import org.crdt4j.replica.CatchUp;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.large.PieceReceiver;
+import org.crdt4j.replica.message.EmptySince;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
@@ -153,6 +154,7 @@ public final class Synchronizer {
         } else if (message instanceof Message.Piece piece) {
             pieces.restore(piece, claims.seenBy(piece.header()));
         } else if (message instanceof Message.Rows rows) {
+            Optional.ofNullable(EmptySince.in(rows)).ifPresent(state.objects()::restore);
             answers.restore(rows);
         } else if (message instanceof Message.RangeRows rows) {
             scans.restore(rows);

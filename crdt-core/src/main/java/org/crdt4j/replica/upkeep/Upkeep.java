@@ -27,6 +27,15 @@ public interface Upkeep {
     /** Called ten times a second by a node, with or without peers, so it must cost next to nothing if there is no work. */
     default void onTick() {}
 
+    /** Called once, when the stored state is restored. */
+    default void afterOpening() {}
+
+    /** Called before a snapshot that the application has asked for. */
+    default void beforeCheckpoint() {}
+
+    /** Called once, when no further change is accepted and the storage is still open. */
+    default void beforeClose() {}
+
     /** Returns an upkeep that calls several in order. */
     static Upkeep inOrder(Upkeep... all) {
         return new Upkeep() {
@@ -69,6 +78,27 @@ public interface Upkeep {
             public void onTick() {
                 for (Upkeep each : all) {
                     each.onTick();
+                }
+            }
+
+            @Override
+            public void afterOpening() {
+                for (Upkeep each : all) {
+                    each.afterOpening();
+                }
+            }
+
+            @Override
+            public void beforeCheckpoint() {
+                for (Upkeep each : all) {
+                    each.beforeCheckpoint();
+                }
+            }
+
+            @Override
+            public void beforeClose() {
+                for (Upkeep each : all) {
+                    each.beforeClose();
                 }
             }
         };

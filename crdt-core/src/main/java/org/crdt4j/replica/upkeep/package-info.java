@@ -13,6 +13,7 @@
  *       upkeep follows.
  *   <li>The order is that of the list. The journal is last, so that a snapshot has what the others have changed.
  *   <li>There is no thread and no timer. Periodic work runs when the transport asks for a digest, and with the ticks of a node.
+ *       Without either, {@code Unattended} runs that of compaction after changes.
  * </ul>
  */
 @NullMarked

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A container loads an application together with the library, and undeploys it. */
-@Tag("slow")
+@Tag("long")
 final class RedeploymentTest {
 
     public static final class Application implements Consumer<Path> {

@@ -15,7 +15,6 @@ public class ForgetRemovals {
             ReplicatedMap<String, Integer> prices = shop.map("prices");
             prices.put("tea", 350);
             prices.remove("tea"); // leaves a trace for 30 days
-            shop.compact(); // a node or a space calls this by itself
 
             Instant lastWeek = Instant.now().minus(Duration.ofDays(7));
             prices.put("tea", 300, lastWeek); // a write that arrives a week late
