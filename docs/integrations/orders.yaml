@@ -31,6 +31,7 @@ spec:
       terminationGracePeriodSeconds: 65
       securityContext:
         fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
       containers:
         - name: orders
           image: example.com/orders:1
