@@ -47,9 +47,7 @@ public final class Copies {
 
     /* Histories and leases are no part of the state, so they are passed on here. */
     private static void joinCopy(Crdt<?, ?> target, Crdt<?, ?> source, Delta<?> state) {
-        if (source instanceof CausalCrdt<?, ?> causal) {
-            adopt(target, causal.replicaContext().declaredChanges());
-        }
+        adopt(target, historiesOf(source));
         if (target instanceof Leasing leasing) {
             CausalContext known = seenBy(target);
             join(target, state);
@@ -97,6 +95,13 @@ public final class Copies {
         if (context != null) {
             context.adopt(changes);
         }
+    }
+
+    /** Returns the histories that an object follows. */
+    public static DeclaredChanges historiesOf(Crdt<?, ?> object) {
+        return object instanceof CausalCrdt<?, ?> causal
+                ? causal.replicaContext().declaredChanges()
+                : DeclaredChanges.NONE;
     }
 
     /** Returns an object as the class that it is, after {@link #checkStandalone}. */

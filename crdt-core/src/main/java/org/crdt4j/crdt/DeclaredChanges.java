@@ -96,4 +96,7 @@ public interface DeclaredChanges {
     default Object withUnknownParts(Object earlier, Object changed) {
         return changed;
     }
+
+    /** Notes that a serializer of the application writes a document, whose copy will lack these declarations. */
+    default void noteSerializedDocument() {}
 }

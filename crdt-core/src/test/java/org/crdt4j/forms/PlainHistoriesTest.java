@@ -2,15 +2,19 @@
 package org.crdt4j.forms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.logging.Logger;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.EnumHistory;
 import org.crdt4j.document.Document;
 import org.crdt4j.map.ObservedRemoveMap;
+import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 
 /** A plain document follows the histories of its codec. */
@@ -96,5 +100,27 @@ class PlainHistoriesTest {
             loaded.write(new Task("dust", null, 1));
             assertEquals(new Task("dust", null, 1), loaded.read(Task.class));
         }
+    }
+
+    @Test
+    void serializingADocumentWithHistories_isLoggedOnce() {
+        Codec codec = Codec.builder()
+                .register(State.class, 101, EnumHistory.start().renamed("DONE", State.COMPLETED))
+                .build();
+        var write = Host.named("java").write();
+        List<String> warnings = new ArrayList<>();
+        Logger log = Logger.getLogger(Codec.class.getName());
+        log.setFilter(entry -> !warnings.add(entry.getMessage()));
+        try {
+            byte[] unused = write.apply(List.of(
+                    codec.create(AddWinsSet.type()), Codec.builder().build().create(Document.type())));
+            assertEquals(List.of(), warnings);
+            unused = write.apply(
+                    List.of(codec.create(ObservedRemoveMap.of(Document.type())), codec.create(Document.type())));
+        } finally {
+            log.setFilter(null);
+        }
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).contains("merge(deserialized)"));
     }
 }
