@@ -220,7 +220,7 @@ public final class Codec {
 
     /**
      * Creates an empty object whose documents follow the {@linkplain ClassHistory histories} of this codec, as do those of its forks. It has
-     * an identity of its own. Kryo and Java serialization do not keep the histories, so use {@code create(type).merge(deserialized)}.
+     * an identity of its own. Kryo and Java serialization keep only the renames; for the rest, use {@code create(type).merge(deserialized)}.
      *
      * @param <T> the class of the object
      */

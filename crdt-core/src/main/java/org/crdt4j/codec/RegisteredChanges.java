@@ -7,14 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
 import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.crdt.Renames;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.Registrations;
-import org.crdt4j.platform.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Tells documents what the histories of a codec's classes declare. */
@@ -24,10 +23,10 @@ final class RegisteredChanges implements DeclaredChanges {
     private final Remainders remainders;
     private final Registrations registrations;
     private final ForeignReader foreign;
-    private final AtomicBoolean wasSerialized = new AtomicBoolean();
 
     /* found on first use, as the classes are registered after this is created */
     private volatile @Nullable Map<String, List<Class<?>>> byNewName;
+    private volatile @Nullable Renames renames;
 
     RegisteredChanges(Map<Class<?>, KnownClass> byClass, Remainders remainders, ForeignReader foreign) {
         this.foreign = foreign;
@@ -141,16 +140,17 @@ final class RegisteredChanges implements DeclaredChanges {
     }
 
     @Override
-    public void noteSerializedDocument() {
-        if (!wasSerialized.getAndSet(true)
-                && byClass.keySet().stream().anyMatch(type -> registrations.historyOf(type) != null)) {
-            Logger.named(Codec.class.getName())
-                    .log(
-                            Logger.Level.WARNING,
-                            "A document whose codec has histories is written by Kryo or Java serialization."
-                                    + " Its copy lacks the histories, and reads renamed components and constants as absent."
-                                    + " Continue with codec.create(type).merge(deserialized), or pass the bytes of codec.save."
-                                    + " This is logged once for each codec.");
+    public boolean isOfCodec() {
+        return true;
+    }
+
+    @Override
+    public Renames renames() {
+        Renames known = renames;
+        if (known == null) {
+            known = Renames.of(this, byClass.keySet());
+            renames = known;
         }
+        return known;
     }
 }

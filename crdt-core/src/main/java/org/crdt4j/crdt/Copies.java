@@ -90,7 +90,8 @@ public final class Copies {
         return ((CausalCrdt<?, ?>) causal).replicaContext().context().snapshot();
     }
 
-    private static void adopt(Crdt<?, ?> object, DeclaredChanges changes) {
+    /** Gives histories to a plain object that lacks them. */
+    public static void adopt(Crdt<?, ?> object, DeclaredChanges changes) {
         StandaloneContext context = StandaloneContext.of(object);
         if (context != null) {
             context.adopt(changes);

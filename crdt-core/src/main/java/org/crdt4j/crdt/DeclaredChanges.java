@@ -97,6 +97,13 @@ public interface DeclaredChanges {
         return changed;
     }
 
-    /** Notes that a serializer of the application writes a document, whose copy will lack these declarations. */
-    default void noteSerializedDocument() {}
+    /** Returns whether these are the whole declarations of a codec, which also say what is registered. */
+    default boolean isOfCodec() {
+        return false;
+    }
+
+    /** Returns the part of these declarations that a serialized document keeps. */
+    default Renames renames() {
+        return Renames.EMPTY;
+    }
 }

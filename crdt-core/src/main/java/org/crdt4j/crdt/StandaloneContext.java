@@ -79,10 +79,10 @@ final class StandaloneContext implements ReplicaContext {
         return clock.wallMillis();
     }
 
-    /** Takes the histories of a codec, unless this context has some already. */
-    void adopt(DeclaredChanges ofCodec) {
-        if (changes.equals(DeclaredChanges.NONE)) {
-            changes = ofCodec;
+    /** Takes histories if this context has none. Those of a codec also replace the renames of a serial form. */
+    void adopt(DeclaredChanges offered) {
+        if (changes.equals(DeclaredChanges.NONE) || (offered.isOfCodec() && !changes.isOfCodec())) {
+            changes = offered;
         }
     }
 

@@ -110,8 +110,7 @@ record ValueForm(
                             refusal);
         }
         /* A document without a codec does not know which classes will be registered. */
-        String problem =
-                changes.equals(DeclaredChanges.NONE) ? null : collections.problemOf(stored, changes::isRegistered);
+        String problem = changes.isOfCodec() ? collections.problemOf(stored, changes::isRegistered) : null;
         if (problem != null) {
             throw new IllegalArgumentException(problem + " (in " + component + ")");
         }

@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.Copies;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Renames;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.internal.Collisions;
 import org.crdt4j.internal.ReadOnlyList;
@@ -48,6 +51,7 @@ final class FormReader implements WireInput {
         FormWriter.checkDepth(++depth);
         Object value = switch (kind) {
             case FormWriter.OF_APPLICATION -> ofApplication.next();
+            case FormWriter.WITH_RENAMES -> readWithRenames();
             case FormWriter.OPTIONAL -> Optional.ofNullable(readNullable());
             case FormWriter.LIST -> new ReadOnlyList<@Nullable Object>(readAll());
             case FormWriter.SET -> new ReadOnlySet<>(new LinkedHashSet<>(readKeys()));
@@ -56,6 +60,13 @@ final class FormReader implements WireInput {
         };
         depth--;
         return value;
+    }
+
+    private Object readWithRenames() {
+        Renames renames = Renames.read(in);
+        Crdt<?, ?> object = (Crdt<?, ?>) readValue();
+        Copies.adopt(object, renames);
+        return object;
     }
 
     private List<@Nullable Object> readAll() {

@@ -21,9 +21,13 @@ import java.util.UUID;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Copies;
+import org.crdt4j.crdt.Mergeable;
+import org.crdt4j.crdt.Renames;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.document.Document;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Collisions;
+import org.crdt4j.map.NestingMap;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a message in which each value begins with its kind, and sets the values of the application aside for its serializer. */
@@ -36,6 +40,7 @@ final class FormWriter implements WireOutput {
     static final int LIST = 4;
     static final int SET = 5;
     static final int MAP = 6;
+    static final int WITH_RENAMES = 7;
     static final int FIRST_OF_TABLE = 16;
 
     private static final int MAX_DEPTH = 128;
@@ -114,6 +119,7 @@ final class FormWriter implements WireOutput {
         int number = FormTable.numberOf(value);
         if (number >= 0) {
             Copies.checkStandalone(value);
+            writeRenames(value);
             out.writeCount(FIRST_OF_TABLE + (long) number);
             FormTable.format(number).write(value, this);
         } else if (value instanceof Optional<?> optional) {
@@ -131,6 +137,18 @@ final class FormWriter implements WireOutput {
         } else {
             out.writeCount(OF_APPLICATION);
             ofApplication.add(value);
+        }
+    }
+
+    /* Only documents need them, and all other forms stay readable for 0.6.0. */
+    private void writeRenames(Object value) {
+        if (value instanceof NestingMap<?, ?, ?, ?, ?> map && value instanceof Mergeable<?> typed) {
+            Renames renames = Copies.historiesOf(map).renames();
+            if (!renames.isEmpty()
+                    && typed.crdtType().name().contains(Document.type().name())) {
+                out.writeCount(WITH_RENAMES);
+                renames.write(out);
+            }
         }
     }
 

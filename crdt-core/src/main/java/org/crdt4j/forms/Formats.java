@@ -76,14 +76,8 @@ final class Formats {
 
     /** Returns the format of the objects of a class that has one type. */
     static WireFormat<Crdt<?, ?>> object(CrdtType<?, ?, ?> type) {
-        boolean hasDocuments = type.name().contains(Document.type().name());
         return of(
-                (object, out) -> {
-                    if (hasDocuments) {
-                        Copies.historiesOf(object).noteSerializedDocument();
-                    }
-                    untyped(type.format()).write(object.state(), out);
-                },
+                (object, out) -> untyped(type.format()).write(object.state(), out),
                 in -> create(type, type.format().read(in)));
     }
 

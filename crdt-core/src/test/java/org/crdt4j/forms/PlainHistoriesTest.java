@@ -1,21 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.forms;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.logging.Logger;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.EnumHistory;
+import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.crdt.Renames;
+import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.document.Document;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plain document follows the histories of its codec. */
 class PlainHistoriesTest {
@@ -102,25 +107,40 @@ class PlainHistoriesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"java", "kryo", "kryo registered", "versioned"})
+    void deserializedDocument_keepsTheRenames(String serializer) {
+        Host host = Host.named(serializer);
+        Document original = NEWER.create(Document.type());
+        original.write(SWEEP);
+        var copy = ((Document) host.read().apply(host.write().apply(host.copy().apply(original)))).fork();
+        assertEquals(SWEEP, copy.read(Task.class));
+        copy.write(new Task("dust", State.COMPLETED, 1));
+        assertEquals(new OldTask("dust", -1, OldState.DONE), atOlderVersion(NEWER.save(copy)));
+
+        var tasks = NEWER.create(ObservedRemoveMap.of(Document.type()));
+        tasks.update("monday", it -> it.write(SWEEP));
+        var copies = (ObservedRemoveMap<?, ?, ?, ?>) host.copy().apply(tasks);
+        assertEquals(SWEEP, ((Document) copies.get("monday").orElseThrow()).read(Task.class));
+    }
+
     @Test
-    void serializingADocumentWithHistories_isLoggedOnce() {
-        Codec codec = Codec.builder()
-                .register(State.class, 101, EnumHistory.start().renamed("DONE", State.COMPLETED))
-                .build();
+    void objectsWithoutRenamedFields_keepTheirSerialForm() {
         var write = Host.named("java").write();
-        List<String> warnings = new ArrayList<>();
-        Logger log = Logger.getLogger(Codec.class.getName());
-        log.setFilter(entry -> !warnings.add(entry.getMessage()));
-        try {
-            byte[] unused = write.apply(List.of(
-                    codec.create(AddWinsSet.type()), Codec.builder().build().create(Document.type())));
-            assertEquals(List.of(), warnings);
-            unused = write.apply(
-                    List.of(codec.create(ObservedRemoveMap.of(Document.type())), codec.create(Document.type())));
-        } finally {
-            log.setFilter(null);
-        }
-        assertEquals(1, warnings.size());
-        assertTrue(warnings.get(0).contains("merge(deserialized)"));
+        assertArrayEquals(write.apply(new Document()), write.apply(OLDER.create(Document.type())));
+        assertArrayEquals(
+                write.apply(new ObservedRemoveMap<>(AddWinsSet.type())),
+                write.apply(NEWER.create(ObservedRemoveMap.of(AddWinsSet.type()))));
+    }
+
+    @Test
+    void renames_haveGoldenBytes() {
+        var renames = new Renames(
+                Map.of("R", List.of(new DeclaredChanges.Component(List.of("a", "b"), true, null, "a"))),
+                Map.of("E", Map.of("X", "Y")));
+        WireFormat<Renames> format = Formats.of(Renames::write, Renames::read);
+        byte[] golden = HexFormat.of().parseHex("01" + "01815201" + "140281618162018161" + "16018145160181588159");
+        assertArrayEquals(golden, OLDER.encode(format, renames));
+        assertEquals(renames, OLDER.decode(format, golden));
     }
 }
