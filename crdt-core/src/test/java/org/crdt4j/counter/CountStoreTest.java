@@ -2,6 +2,7 @@
 package org.crdt4j.counter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,8 +12,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
@@ -70,6 +73,26 @@ class CountStoreTest {
         out.writeSigned(5);
         out.writeCount(sinceBirth);
         out.writeCount(0);
+    }
+
+    @Test
+    void resetThatTheOtherSideHasForgotten_hasToBeMadeAgain() {
+        assertTrue(requestsMending(RESET_BETWEEN, 2, true));
+        assertFalse(requestsMending(RESET_BETWEEN, 2, false));
+        assertFalse(requestsMending(RESET_BETWEEN, 0, true));
+        assertFalse(requestsMending(new Entry(MADRID, 1, 4, 9, 0, 0), 2, true));
+    }
+
+    private static boolean requestsMending(Entry mine, long seenByOther, boolean hasForgotten) {
+        CausalContext theirs =
+                seenByOther == 0 ? CausalContext.empty() : CausalContext.ofInterval(MADRID, 1, seenByOther);
+        JoinScope scope = new JoinScope(CausalContext.ofInterval(MADRID, 1, 4), theirs, null);
+        scope.offerMending();
+        if (hasForgotten) {
+            scope.declareForgotten();
+        }
+        assertEquals(CountStore.of(mine), CountStore.of(mine).join(CountStore.empty(), scope));
+        return scope.isMendingRequested();
     }
 
     @Test

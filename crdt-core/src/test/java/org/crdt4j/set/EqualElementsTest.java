@@ -66,6 +66,23 @@ final class EqualElementsTest {
         assertEquals("old", labelIn(snapshot));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, false", "0, true", "20, false", "20, true"})
+    void addThatReplacesTheLastOfTwoConcurrentOnes_givesItsContent(int others, boolean asState) {
+        AddWinsSet<Tag> cyd = at(3);
+        cyd.join(ann.add(NEW));
+        cyd.join(ann.addAll(IntStream.rangeClosed(1, others)
+                .mapToObj(id -> new Tag(id, "other"))
+                .toList()));
+        cyd.join(bob.add(OLD));
+        cyd.join(bob.remove(OLD));
+
+        Causal<DotMap<Tag, DotSet>> again = ann.add(NEW);
+        cyd.join(asState ? ann.state() : again);
+
+        assertEquals("new", labelIn(cyd.value()));
+    }
+
     @Test
     void addThatOvertakesTheRemoval_givesItsContent() {
         bob.join(ann.add(OLD));
