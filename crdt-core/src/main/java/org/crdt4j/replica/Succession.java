@@ -150,7 +150,7 @@ public final class Succession {
         return handover.passOn(Objects.requireNonNull(newcomer, "newcomer"), true);
     }
 
-    /** Like {@link #passOn}, for a newcomer that may run 0.5.0 or earlier. It gets no identity from which a keeper has taken rights. */
+    /** Like {@link #passOn}, for a newcomer that may run 0.5.0 or earlier. It gets no identity that is retired, or from which a keeper has taken rights. */
     @InternalApi
     public boolean passOnToAnyRelease(ReplicaId newcomer) {
         return handover.passOn(Objects.requireNonNull(newcomer, "newcomer"), false);

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -14,6 +16,8 @@ import java.util.stream.IntStream;
 import org.crdt4j.causality.ReplicaId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sale requests the rights that it lacks, and uses them. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -152,5 +156,25 @@ final class TakeTest {
         assertThrows(InterruptedException.class, () -> stock(eu).take(1, LONG));
         Talk.exchange(eu, away);
         assertEquals(5, stock(away).ownRights().intValue());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void requestThatFoundNoRights_getsLaterOnesOnlyWhileItsAuthorMayStillWait(int seconds) throws InterruptedException {
+        Instant[] now = {Instant.now()};
+        Replica owner = Replica.builder("owner").time(() -> now[0]).open();
+        stock(owner).increment(1);
+        Talk.exchange(eu, owner);
+        stock(owner).decrement();
+        List<byte[]> sent = new ArrayList<>();
+        eu.onPush(sent::add);
+        assertEquals(TakeResult.TIMED_OUT, stock(eu).take(1, Duration.ofNanos(1)));
+        owner.receive(sent.get(0));
+
+        now[0] = now[0].plusSeconds(seconds);
+        stock(owner).increment(1);
+        Talk.exchange(owner, us);
+
+        assertEquals(seconds == 1 ? 0 : 1, stock(owner).ownRights().intValue());
     }
 }

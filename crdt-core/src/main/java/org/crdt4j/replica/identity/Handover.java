@@ -330,7 +330,7 @@ public final class Handover implements Upkeep {
     private boolean passOnNow(ReplicaId newcomer, boolean waitsForLoans) {
         List<Turn> turns = handedOver.elements();
         Optional<Turn> free = turns.stream()
-                .filter(turn -> (waitsForLoans || !turn.isLent) && isFree(turn, turns))
+                .filter(turn -> (waitsForLoans || suitsAnyRelease(turn)) && isFree(turn, turns))
                 .findFirst();
         if (free.isEmpty() || !isWithoutIdentity(newcomer)) {
             return false;
@@ -342,6 +342,11 @@ public final class Handover implements Upkeep {
             notes().gave(set, given.identity, self());
         });
         return true;
+    }
+
+    /* 0.1.0 and 0.2.0 take every retirement for final, so they would neither adopt such an identity nor pass it on. */
+    private boolean suitsAnyRelease(Turn turn) {
+        return !turn.isLent && !state.received().isGone(turn.identity);
     }
 
     /* Most replicas never hand over, and a process may hold very many. */

@@ -48,6 +48,9 @@ public final class RightsRequests implements Upkeep {
         boolean lend(ReplicaId identity, Runnable taking);
     }
 
+    /* A running taker replaces its request after a second. One that stays for longer was left by a process that is cut off or was killed. */
+    private static final long RETRY_MILLIS = 2_000;
+
     /* A search during one round. */
     private static final class Waiter {
         final RightsSearch search;
@@ -75,6 +78,9 @@ public final class RightsRequests implements Upkeep {
 
     /* the owners that have left a request unanswered, each with its last change of the set of requests at that time */
     private Map<ReplicaId, Long> silent = Collections.emptyMap();
+
+    /* the requests for which this replica had no rights to spare, each with the time of the first attempt */
+    private Map<Request, Long> putOff = Collections.emptyMap();
 
     /** Creates the feature. No counter is sold out while {@code hasData} is false, since its stock may still arrive. */
     public RightsRequests(
@@ -291,6 +297,9 @@ public final class RightsRequests implements Upkeep {
     }
 
     private void review() {
+        if (!putOff.isEmpty()) {
+            putOff.keySet().retainAll(new HashSet<>(open.elements()));
+        }
         if (!open.elements().isEmpty()) {
             long now = time.millis();
             open.elements().forEach(request -> answer(request, now));
@@ -337,6 +346,7 @@ public final class RightsRequests implements Upkeep {
     private void answer(Request request, long now) {
         ReplicaId taker = request.taker();
         if (request.hasExpired(now)
+                || now - putOff.getOrDefault(request, now) > RETRY_MILLIS
                 || state.received().isRetired(taker)
                 || !(request.giver().equals(state.id()) || takeIfKept(request.giver(), request.counter()))
                 || taker.equals(state.id())) {
@@ -347,6 +357,9 @@ public final class RightsRequests implements Upkeep {
             counter(request.counter())
                     .ifPresent(entry -> updates.update(entry, crdt -> crdt.transfer(Exact.toLong(given), taker)));
             update(set -> set.remove(request.toText()));
+        } else {
+            putOff = OnDemand.map(putOff);
+            putOff.putIfAbsent(request, now);
         }
     }
 

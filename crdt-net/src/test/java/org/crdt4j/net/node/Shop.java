@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -153,8 +154,10 @@ final class Shop implements AutoCloseable {
         await(() -> pods.stream()
                 .flatMap(pod -> pod.node.members().stream())
                 .noneMatch(member -> member.id().equals(id) && member.state().isPresent()));
+        office.node
+                .confirm(pods.size() - 1, TIMEOUT, () -> office.node.retire(id))
+                .join(); // it gets no further rights
         office.node.catchUp(pods.size() - 1, TIMEOUT).join();
-        office.node.retire(id);
         office.replica.reclaimRights(id);
     }
 
@@ -173,7 +176,16 @@ final class Shop implements AutoCloseable {
 
     /** Waits until the versions have only the running pods, and measures. */
     Sizes sizes() {
-        await(() -> pods.stream().allMatch(pod -> pod.replica.version().size() <= PODS));
+        await(() -> {
+            pods.forEach(pod -> pod.replica
+                    .counter("visits")
+                    .increment()); // a pod that a busy machine has paused may count as gone
+            Set<ReplicaId> running =
+                    Set.copyOf(pods.stream().map(pod -> pod.replica.id()).toList());
+            return pods.stream()
+                    .allMatch(pod ->
+                            running.equals(Set.copyOf(pod.replica.version().origins())));
+        });
         Pod pod = pods.get(0);
         long[] writes = new long[41];
         for (int write = 0; write < writes.length; write++) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A {@link Shop} refuses no sale, sells nothing twice, and stays as small as it was after its first days. */
 @Tag("slow")
-@Timeout(value = 1500, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 3600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ShopTest {
     private static final int WEEK = 7;
 

@@ -12,6 +12,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -64,6 +65,25 @@ public final class OlderSuccessorTest {
             assertEquals(
                     lends ? 0 : 5,
                     ReleasedVersion.V0_5_0.start(Seller.class, Program.class).sellAfter(messages));
+        }
+    }
+
+    @Test
+    void identityThatWasRetiredAsUnused_goesOnlyToAReleaseThatCanAdoptIt() throws InterruptedException {
+        try (Replica left = Replica.builder("left").id(ReplicaId.of(1)).open();
+                Replica keeper = Replica.builder("keeper").id(ReplicaId.of(2)).open()) {
+            keeper.counter("requests").increment();
+            left.boundedCounter("seats").increment(5);
+            left.succession().leave(keeper.id());
+            left.deltasSince(keeper.version()).forEach(keeper::receive);
+            keeper.succession().retireUnused(Duration.ZERO); // notes the time
+            keeper.succession().retireUnused(Duration.ZERO);
+            assertFalse(keeper.succession().passOnToAnyRelease(ReplicaId.of(SUCCESSOR)));
+            assertTrue(keeper.succession().passOn(ReplicaId.of(SUCCESSOR)));
+            List<byte[]> messages = new ArrayList<>();
+            keeper.deltasSince(VersionVector.empty()).forEach(messages::add);
+            assertEquals(
+                    5, ReleasedVersion.V0_6_0.start(Seller.class, Program.class).sellAfter(messages));
         }
     }
 }

@@ -11,11 +11,13 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.examples.console.Captured;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.node.GossipNode;
@@ -23,6 +25,7 @@ import org.crdt4j.net.node.MemberStatus;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class ShellTest {
@@ -282,6 +285,39 @@ class ShellTest {
         gone.deltasSince(replica.version()).forEach(replica::receive);
         assertEquals("0, overdrawn by {" + gone.id() + "=1}", get("seats"));
         assertEquals("no departed member is called asia; rights NAME lists identities", complaint("reclaim asia"));
+    }
+
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void memberThatHasTakenOverAnIdentity_isShownAndGuardedUnderItsName() throws Exception {
+        Duration timeout = Duration.ofMinutes(2);
+        replica.counter("visits").increment();
+        Replica before = Replica.builder("before").open();
+        ReplicaId identity = before.id();
+        before.boundedCounter("seats").increment(3);
+        before.succession().handOver(replica.id());
+        before.deltasSince(replica.version()).forEach(replica::receive);
+        Replica pod = Replica.builder("pod").open();
+        replica.succession().passOn(pod.id());
+        try (GossipNode other =
+                GossipNode.builder(pod).seeds(node.address().toString()).start()) {
+            assertTrue(other.awaitData(timeout));
+            shell.execute("rights seats");
+            assertTrue(said.get(0).startsWith(identity + " (pod, "), said::toString);
+            assertTrue(complaint("reclaim " + identity).contains("is a live member"));
+            assertThrows(IllegalStateException.class, () -> node.retire(identity));
+
+            pod.close();
+            while (node.members().stream()
+                            .filter(member -> member.state().isPresent())
+                            .count()
+                    > 1) {
+                node.awaitPeers(2, Duration.ofMillis(10));
+            }
+            shell.execute("retire pod");
+            shell.execute("reclaim pod");
+            assertEquals("seats: reclaimed 3", said.get(1));
+        }
     }
 
     @Test
