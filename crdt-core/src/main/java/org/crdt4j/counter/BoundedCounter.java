@@ -279,6 +279,12 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         return amount == 0 ? Rights.none() : commit(state().join(Rights.given(unused, replica, total)));
     }
 
+    /** {@return the {@link #rights} without the replicas that have spent all of theirs, which are most in an old cluster} */
+    @InternalApi
+    public Map<ReplicaId, BigInteger> remainingRights() {
+        return Reclaims.reduceToUsable(state(), state().positiveBalances());
+    }
+
     /** {@return whether a replica has any rights, as far as they are known here} */
     @InternalApi
     public boolean hasRights(ReplicaId owner) {

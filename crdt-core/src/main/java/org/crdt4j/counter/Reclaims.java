@@ -53,8 +53,12 @@ final class Reclaims {
 
     /** Returns the rights that each replica may use. */
     static Map<ReplicaId, BigInteger> usable(Rights state) {
+        return reduceToUsable(state, state.balances());
+    }
+
+    /** Turns some balances into the rights that their replicas may use, and returns the same map. */
+    static Map<ReplicaId, BigInteger> reduceToUsable(Rights state, Map<ReplicaId, BigInteger> rights) {
         Map<ReplicaId, BigInteger> cuts = cuts(state, true);
-        Map<ReplicaId, BigInteger> rights = state.balances();
         rights.keySet().removeIf(replica -> takenFrom(state, ownerOf(replica)) > 0);
         rights.replaceAll((replica, balance) ->
                 balance.subtract(cuts.getOrDefault(replica, BigInteger.ZERO)).max(BigInteger.ZERO));

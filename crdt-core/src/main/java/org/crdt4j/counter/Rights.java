@@ -234,6 +234,17 @@ public final class Rights implements Delta<Rights>, RunningTotals<Rights>, Seria
         return balances;
     }
 
+    /** Returns a new map of the balances above 0. */
+    Map<ReplicaId, BigInteger> positiveBalances() {
+        Map<ReplicaId, BigInteger> balances = new TreeMap<>();
+        sums().balances.forEach((replica, balance) -> {
+            if (balance.signum() > 0) {
+                balances.put(replica, balance);
+            }
+        });
+        return balances;
+    }
+
     /** Returns the number of replicas that have or had rights. */
     int identityCount() {
         return sums().balances.size();

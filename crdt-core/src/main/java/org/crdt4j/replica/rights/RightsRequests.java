@@ -385,7 +385,9 @@ public final class RightsRequests implements Upkeep {
     }
 
     private Map<ReplicaId, BigInteger> rights(String counter) {
-        return counter(counter).map(entry -> entry.hold(BoundedCounter::rights)).orElse(Map.of());
+        return counter(counter)
+                .map(entry -> entry.hold(BoundedCounter::remainingRights))
+                .orElse(Map.of());
     }
 
     private BigInteger own(String counter) {

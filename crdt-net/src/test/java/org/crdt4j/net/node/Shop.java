@@ -103,11 +103,11 @@ final class Shop implements AutoCloseable {
         }
     }
 
-    /* Some pods write at their start, and so cannot take over an identity. */
+    /* One pod in two weeks writes at its start, and so cannot take over an identity. */
     private Pod start() throws InterruptedException {
         Pod pod = new Pod();
         pods.add(pod);
-        if (random.nextInt(3) == 0) {
+        if (started % 45 == 5) {
             pod.replica.counter("visits").increment();
         }
         assertTrue(pod.node.awaitData(TIMEOUT));

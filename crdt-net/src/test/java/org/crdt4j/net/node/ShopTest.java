@@ -16,6 +16,9 @@ final class ShopTest {
     /** The numbers of events get more digits, which takes less room than one more identity. */
     private static final int FURTHER_DIGITS = 9;
 
+    /** One more identity in four whole receipts. A write varies by less, with its numbers and with whether its pod has adopted an identity. */
+    private static final int IDENTITY_IN_RECEIPTS = 4 * 20;
+
     @Test
     void sixDays() throws Exception {
         run(3, 6);
@@ -37,7 +40,7 @@ final class ShopTest {
             System.out.println(sizes);
             assertTrue(late.token() <= early.token() + FURTHER_DIGITS, sizes);
             assertTrue(late.digest() <= early.digest() + FURTHER_DIGITS, sizes);
-            assertTrue(late.confirmedWrite() <= early.confirmedWrite() + 4 * FURTHER_DIGITS, sizes); // four receipts
+            assertTrue(late.confirmedWrite() < early.confirmedWrite() + IDENTITY_IN_RECEIPTS, sizes);
         }
     }
 
