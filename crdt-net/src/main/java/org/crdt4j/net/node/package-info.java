@@ -9,6 +9,7 @@
  *                 .listen("127.0.0.1", 0)
  *                 .seeds(seed)
  *                 .start()) {
+ *     node.awaitData(Duration.ofSeconds(10)); // true when it has the data of the cluster
  *     replica.counter("visits").increment(); // does not wait for the network
  *     node.confirm(1, Duration.ofSeconds(10)).join(); // waits until one other node has it
  * }
