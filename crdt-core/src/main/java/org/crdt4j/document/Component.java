@@ -384,7 +384,8 @@ final class Component {
         if (after != null
                 && mayNeedDefault
                 && isUnwritten(places)
-                && writesDefaults(places, read, after, record, plan)) {
+                && (seemsRenamed(presence.policy(), root, paths, record)
+                        || writesDefaults(places, read, after, record, plan))) {
             return;
         }
         Read before = isSupplied(places, read, after, plan) ? new Read.Value(orElse) : read;
@@ -443,6 +444,13 @@ final class Component {
         return kotlinDefault != null
                 && !kotlinDefault.isEqualTo(
                         argumentOf(withoutKotlinDefault(depth).orNull()), record);
+    }
+
+    /* A stored default would end the report of the content that this register does not read. */
+    private boolean seemsRenamed(Policy<?> owner, Document root, List<List<String>> paths, Object record) {
+        return isPlainRegister()
+                && Place.documentsAt(root, paths).stream().anyMatch(any -> UnreadFields.fitsOne(this, owner, any))
+                && !hasOtherKotlinDefault(record, 0);
     }
 
     /* Only registers and nested records have defaults that another version of the record can change. */

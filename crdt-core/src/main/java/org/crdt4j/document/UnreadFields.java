@@ -47,6 +47,13 @@ final class UnreadFields {
         return isOfList || !document.hasContent(field) ? Optional.empty() : report(list.advice(), "no list", reason);
     }
 
+    /** Returns whether an absent component fits a field that is reported. */
+    static boolean fitsOne(Component component, Policy<?> policy, Document document) {
+        return document.keys().stream()
+                .anyMatch(field ->
+                        inRecord(policy, document, field).isPresent() && mayHaveBeen(component, document, field));
+    }
+
     private static boolean mayHaveBeen(Component component, Document document, Field field) {
         try {
             return component.field().kind() == field.kind()

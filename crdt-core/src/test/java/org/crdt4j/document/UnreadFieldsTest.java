@@ -29,6 +29,18 @@ final class UnreadFieldsTest extends TwoWriters {
     }
 
     @Test
+    void renamedNumber_isStillReportedAfterAnEditOfAnotherComponent() {
+        record Numbered(int number, String maker) {}
+        ann.write(new Tool(3, "Acme"));
+
+        ann.update(Numbered.class, it -> new Numbered(it.number(), "Bolt"));
+
+        assertEquals(
+                Set.of(Path.of(Kind.REGISTER, "id")),
+                ann.hiddenParts(Numbered.class).keySet());
+    }
+
+    @Test
     void componentOfAnotherKind_isReportedWhenItsFieldArrives_andIsKept() {
         record Old(List<String> steps) {}
         record New(@MergeAs(Kind.LIST) List<String> steps) {}

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.Path;
 import org.crdt4j.document.Policy;
@@ -103,13 +104,23 @@ final class ReadOnlyRule<U> implements UploadRule<U> {
         for (ObjectChange<?> change : upload.changes()) {
             if (change.name().equals(name) && change.change() instanceof MapChange<?, ?> fields) {
                 for (Object field : fields.updated().keySet()) {
-                    if (field instanceof Path path && Collections.indexOfSubList(path.names(), stored) == 0) {
+                    if (field instanceof Path path
+                            && Collections.indexOfSubList(path.names(), stored) == 0
+                            && !(path.names().size() == 1
+                                    && fillsEmptyRegister(fields.updated().get(path)))) {
                         return true;
                     }
                 }
             }
         }
         return false;
+    }
+
+    /* An edit beside a deletion can leave an empty register. The first value in it is judged like that of a new field. */
+    private static boolean fillsEmptyRegister(@Nullable Object update) {
+        return update instanceof Optional<?> report
+                && report.orElse(null) instanceof RegisterChange<?> change
+                && change.before().isEmpty();
     }
 
     /* A component that cannot be read is represented by the reason, so that damaging it counts as a change. */

@@ -15,6 +15,7 @@ import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.replica.ReplicatedDocument;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,25 @@ final class RulesOnRecordsTest {
         return ann.synced("s").sync().setAside().stream()
                 .map(work -> work.reason().message())
                 .toList();
+    }
+
+    @Test
+    void deletedRecordWithAProtectedWitness_isCreatedAgainOnlyWithTheDefault() {
+        record Dated(boolean approved, @MergeByKey Map<String, Integer> days) {}
+        Dated shown = new Dated(false, Map.of("May", 2));
+        ReplicatedDocument draft = ann.space("s").document("draft");
+        draft.write(shown);
+        draft.delete();
+        draft.write(shown, new Dated(false, Map.of("May", 1)));
+        assertEquals(List.of(), refusals());
+
+        draft.write(new Draft(true, "June"));
+        assertEquals(List.of("clients cannot change 'approved' of 'draft'"), refusals());
+        draft.write(new Draft(false, "July"));
+
+        assertEquals(1, refusals().size());
+        assertEquals(
+                Optional.of(new Draft(false, "July")), office.document("draft").find(Draft.class));
     }
 
     @Test
