@@ -18,6 +18,9 @@ final class Backlog {
     /** The state vector of the latest request that has no answer yet. */
     byte @Nullable [] request;
 
+    /** The latest message that says why edits were refused. */
+    byte @Nullable [] refusal;
+
     /** Whether the browser is to be asked for what the server lacks. */
     boolean asks;
 

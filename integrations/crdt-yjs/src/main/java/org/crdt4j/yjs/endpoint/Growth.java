@@ -7,6 +7,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.UpdateSize;
 import org.crdt4j.yjs.wire.ByteInput;
+import org.jspecify.annotations.Nullable;
 
 /** Limits how much browsers add to a document: to its encoded size, and to its heap. Thread-safe. */
 final class Growth {
@@ -19,15 +20,6 @@ final class Growth {
 
     /* While the memory of all documents is used up, deletions may add this much by splitting items. That is enough for 1,500 keystrokes. */
     private static final int HEAP_FOR_MAKING_ROOM = 256 << 10;
-
-    /** Whether an update is taken, or what it lacks. */
-    enum Verdict {
-        ADMITTED,
-        DOCUMENT_IS_FULL,
-
-        /** The memory that all documents share is used up. That may pass without a change of this document. */
-        NO_MEMORY
-    }
 
     private record Measurement(int encoded, long heap) {}
 
@@ -64,27 +56,26 @@ final class Growth {
     }
 
     /**
-     * Returns whether the document has room for an update. A full document still takes deletions, so that users can make room. The caller has
-     * taken the {@link WorkingMemory}, since this may decode the update.
+     * Returns what the document lacks for an update, or null if it has room. A full document still takes deletions, so that users can make
+     * room. The caller has taken the {@link WorkingMemory}, since this may decode the update.
      */
-    Verdict judge(byte[] update, UpdateSize size) {
+    @Nullable
+    Shortage judge(byte[] update, UpdateSize size) {
         int writers = new ByteInput(update).size();
         if (writers > MAX_WRITERS && isNews(update)) {
             throw new LimitExceededException("an update has edits of more than " + MAX_WRITERS + " clients");
         }
         if (size.growth() == 0) {
-            return Verdict.ADMITTED;
+            return null;
         } else if (!hasMemory.getAsBoolean()) {
             boolean isAdmitted = writers > 0 ? !isNews(update) : admitsWithoutMemory(sizeInTheDocument(update));
-            return isAdmitted ? Verdict.ADMITTED : Verdict.NO_MEMORY;
+            return isAdmitted ? null : Shortage.SHARED_MEMORY;
         }
         heapWithoutMemory.set(0);
         long fillable = limits.fillableHeapBytes();
         boolean fitsEncoded = allowance.addAndGet(-update.length) >= 0 || writers == 0;
         boolean fitsHeap = fits(heap.getAndAdd(size.growth()), size, fillable + fillable / TOLERANCE);
-        return (fitsEncoded && fitsHeap) || admitsWhenMeasured(update, writers > 0)
-                ? Verdict.ADMITTED
-                : Verdict.DOCUMENT_IS_FULL;
+        return fitsEncoded && fitsHeap ? null : shortageWhenMeasured(update, writers > 0);
     }
 
     private boolean isNews(byte[] update) {
@@ -106,19 +97,23 @@ final class Growth {
                 && (size.inserted() == 0 || before <= fillable);
     }
 
-    private boolean admitsWhenMeasured(byte[] update, boolean inserts) {
+    private @Nullable Shortage shortageWhenMeasured(byte[] update, boolean inserts) {
         UpdateSize size = sizeInTheDocument(update);
         if (size.growth() == 0 || !isNews(update)) {
-            return true;
+            return null;
         }
         Measurement before = document.read(present -> {
             byte[] encoded = present.encode();
             return new Measurement(encoded.length, UpdateSize.ofDocument(present, encoded));
         });
-        boolean isAdmitted = fits(before.heap, size, limits.fillableHeapBytes())
-                && (!inserts || fitsEncoded(before.encoded, update));
-        heap.set(before.heap + (isAdmitted ? size.growth() : 0));
-        return isAdmitted;
+        Shortage shortage = null;
+        if (!fits(before.heap, size, limits.fillableHeapBytes())) {
+            shortage = Shortage.HEAP_BYTES;
+        } else if (inserts && !fitsEncoded(before.encoded, update)) {
+            shortage = Shortage.DOCUMENT_BYTES;
+        }
+        heap.set(before.heap + (shortage == null ? size.growth() : 0));
+        return shortage;
     }
 
     private boolean fitsEncoded(int before, byte[] update) {

@@ -99,6 +99,18 @@ final class Sender {
         });
     }
 
+    /** Says why edits are refused. A slow browser gets only the latest of these messages, when it reads again. */
+    void sendRefusal(byte[] message) {
+        execute(() -> {
+            if (backlog == null && isReady()) {
+                write(message);
+            } else {
+                backlog().refusal = message;
+                catchUp(false);
+            }
+        });
+    }
+
     /** Lets the browser get the changes of the document from now on. */
     void admit() {
         execute(() -> isAdmitted = true);
@@ -264,6 +276,9 @@ final class Sender {
                 ? null
                 : room.document.read(document -> document.updateSince(Messages.lower(document.stateVector(), clocks)));
         byte[] question = missing.asks ? room.document.read(YDocument::stateVector) : null;
+        if (missing.refusal != null) {
+            write(missing.refusal);
+        }
         if (!missing.presence.isEmpty()) {
             write(Messages.presence(missing.presence));
         }

@@ -44,9 +44,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>To connect another WebSocket library, use {@code YEndpoint}, which speaks the protocol of y-websocket for the documents of a replica.
  *
- * <p>When the server begins to refuse edits for lack of memory, a Hocuspocus provider gets the stateless message
- * {@code {"crdt4j":"no-memory","reason":"..."}}. The page keeps its edits, and the server asks for them again. They are stored when
- * {@code unsyncedChanges} is 0.
+ * <p>When the server begins to refuse edits for lack of room, a Hocuspocus provider gets the stateless message
+ * {@code {"crdt4j":"full","reason":"..."}}, or one with {@code "no-memory"} if other documents have the memory. The page keeps its edits, and the
+ * server asks for them again. They are stored when {@code unsyncedChanges} is 0. A provider that may not write has the scope {@code readonly}.
+ * In all these cases, y-websocket gets "permission denied" with the reason.
  */
 public final class YEditors implements SocketEndpoint, AutoCloseable {
 

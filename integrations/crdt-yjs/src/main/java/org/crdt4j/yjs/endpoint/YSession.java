@@ -42,11 +42,6 @@ public final class YSession implements AutoCloseable {
 
     static final Logger LOGGER = System.getLogger("org.crdt4j.yjs");
 
-    private static final String NO_MEMORY = "the server has no memory for this edit now";
-
-    /* Hocuspocus has a reason only for a refused token or a closed document, and a page would stop editing after either. */
-    private static final String NO_MEMORY_AS_JSON = "{\"crdt4j\":\"no-memory\",\"reason\":\"" + NO_MEMORY + "\"}";
-
     private static final int LONGEST_KEYSTROKE = 1_000;
     private static final int LONGEST_KEPT_REQUEST = 64 << 10;
 
@@ -75,11 +70,8 @@ public final class YSession implements AutoCloseable {
     /* The state vector of a Hocuspocus provider, until its SyncStep2. */
     private byte @Nullable [] countsFrom;
 
-    /* whether the last update was refused for lack of room */
-    private boolean isFull;
-
-    /* whether it was the memory of the server that the last refused update lacked */
-    private boolean lacksMemory;
+    /* why the edits of this browser are refused, or null if there is room for them */
+    private @Nullable Shortage shortage;
 
     YSession(Room room, YConnection connection, Protocol protocol, Editor editor) {
         this.room = room;
@@ -261,7 +253,7 @@ public final class YSession implements AutoCloseable {
         if (room.backend.closeCode() != 0) {
             sender.closeWithRoom(room.backend.closeCode());
         } else if (author.access != YAccess.WRITE) {
-            if (isAnswer && protocol == Protocol.HOCUSPOCUS && hasNothingNew(update)) {
+            if (isAnswer && hasNothingNew(update)) {
                 acknowledge(update, true);
             } else {
                 deny(update, isAnswer, "this document is read-only");
@@ -269,32 +261,31 @@ public final class YSession implements AutoCloseable {
         } else if (room.backend.awaitsFirstContent()) {
             putOff(update, isAnswer);
         } else if (!applyIfThereIsRoom(update, isAnswer, author)) {
-            String reason = lacksMemory ? NO_MEMORY : "this document is full";
-            deny(update, isAnswer && protocol == Protocol.HOCUSPOCUS, reason);
+            deny(update, isAnswer, Objects.requireNonNull(shortage).reason());
         }
     }
 
     private boolean applyIfThereIsRoom(byte[] update, boolean isAnswer, Editor author) {
-        if (isFull && !isAnswer) {
+        if (shortage != null && !isAnswer) {
             sender.documentMayHaveRoom();
-            if (!Growth.onlyDeletes(
-                    update)) { // It could only wait for the refused one. It comes again with the next answer.
+            // An insertion could only wait for the refused update. It comes again with the next answer.
+            if (!Growth.onlyDeletes(update)) {
                 return false;
             }
         }
         WorkingMemory memory = room.rooms.memory;
         UpdateSize size = room.growth.sizeOf(update);
         if (!memory.take(size)) {
-            noteRefusal(update, isAnswer, size, memory.canHold(size));
+            noteRefusal(update, isAnswer, size, memory.canHold(size) ? Shortage.SHARED_MEMORY : Shortage.HEAP_BYTES);
             return false;
         }
         try {
-            Growth.Verdict verdict = room.growth.judge(update, size);
-            if (verdict != Growth.Verdict.ADMITTED) {
-                noteRefusal(update, isAnswer, size, verdict == Growth.Verdict.NO_MEMORY);
+            Shortage found = room.growth.judge(update, size);
+            if (found != null) {
+                noteRefusal(update, isAnswer, size, found);
                 return false;
-            } else if (isFull && isAnswer) {
-                isFull = false;
+            } else if (shortage != null && isAnswer) {
+                shortage = null;
                 sender.documentHasRoom();
             }
             if (protocol == Protocol.HOCUSPOCUS) { // the provider gets an acknowledgement instead
@@ -314,27 +305,25 @@ public final class YSession implements AutoCloseable {
         return size.decoded() - size.inserted() > WorkingMemory.FREE_BYTES;
     }
 
-    /** @param isForMemory whether other documents or updates have the memory that this update needs */
-    private void noteRefusal(byte[] update, boolean isAnswer, UpdateSize size, boolean isForMemory) {
-        if (isFull && !isAnswer) {
+    private void noteRefusal(byte[] update, boolean isAnswer, UpdateSize size, Shortage found) {
+        if (shortage != null && !isAnswer) {
             return;
         }
-        boolean mayPass = isForMemory || (!isAnswer && isPartlyKnown(size)); // then the browser is asked again
+        Shortage cause = !found.mayPass() && !isAnswer && isPartlyKnown(size) ? Shortage.REPEATED_CONTENT : found;
         sender.documentIsFull(
                 room.rooms.nanoTime.getAsLong() + Sender.RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length);
-        if (mayPass) {
+        if (cause.mayPass()) {
             sender.documentMayHaveRoom();
         }
-        if (!isFull || lacksMemory != isForMemory) {
-            String withMemory = mayPass ? "has no room for an update now" : "is full: edits are refused";
-            String state = isForMemory ? "takes no edits now, because the server lacks memory" : withMemory;
-            LOGGER.log(Level.WARNING, () -> "the document '" + room.name + "' " + state);
-            if (isForMemory) {
-                sendStateless(Messages.stateless(NO_MEMORY_AS_JSON));
+        if (cause != shortage) {
+            LOGGER.log(
+                    Level.WARNING,
+                    () -> "the document '" + room.name + "' " + cause.describe(room.rooms.limits, update.length));
+            if (protocol == Protocol.HOCUSPOCUS && cause != Shortage.REPEATED_CONTENT) {
+                sender.sendRefusal(cause.statelessMessage());
             }
         }
-        lacksMemory = isForMemory;
-        isFull = true;
+        shortage = cause;
     }
 
     /* The browser keeps the update, and is asked for it when the document is loaded. */
@@ -379,8 +368,8 @@ public final class YSession implements AutoCloseable {
         if (protocol == Protocol.HOCUSPOCUS) {
             dueAcknowledgements += isAnswer || !isCounted(update) ? 0 : 1;
             sender.sendIfReady(Messages.status(false));
-        } else if (!isAnswer) {
-            sender.sendIfReady(Messages.denied(reason));
+        } else {
+            sender.sendRefusal(Messages.denied(reason));
         }
     }
 

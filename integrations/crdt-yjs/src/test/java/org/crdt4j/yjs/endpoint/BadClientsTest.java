@@ -51,7 +51,7 @@ final class BadClientsTest {
         assertEquals(0, reader.sent.size());
         reader.isReady = true;
         endpoint.resume();
-        assertEquals(2, reader.sent.size());
+        assertEquals(3, reader.sent.size(), "the document, the awareness and one refusal");
     }
 
     @Test

@@ -501,6 +501,10 @@ final class DocumentsInSpacesTest {
         now.addAndGet(Duration.ofSeconds(10).toNanos());
         ann.saved();
         assertEquals("y".repeat(5_000) + "!", text(editors));
+        assertEquals(List.of("read-write", HeapLimitTest.FULL), ann.events);
+
+        ann.type("z".repeat(9_000));
+        assertEquals(List.of("read-write", HeapLimitTest.FULL, HeapLimitTest.FULL), ann.read().events);
     }
 
     @Test

@@ -4,6 +4,7 @@ package org.crdt4j.yjs.endpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.replica.Replica;
@@ -17,6 +18,7 @@ final class HeapLimitTest {
 
     private static final int LIMIT = 2 << 20;
     private static final String PASTE = "x".repeat(50_000);
+    static final String FULL = "{\"crdt4j\":\"full\",\"reason\":\"this document is full\"}";
 
     private final AtomicLong now = new AtomicLong();
     private final Replica replica = Replica.builder("dublin").open();
@@ -90,5 +92,32 @@ final class HeapLimitTest {
 
         waitAMinute();
         ann.until(() -> stored().startsWith("offline "));
+        assertEquals(List.of("read-write"), ann.events);
+    }
+
+    @Test
+    void pasteThatCanNeverFit_isReportedToThePageOnce() {
+        ann.type("x".repeat(LIMIT));
+        assertEquals(List.of("read-write", FULL), ann.read().events);
+
+        ann.type("later");
+        waitAMinute();
+        assertEquals(List.of("read-write", FULL), ann.read().events);
+        assertEquals("", stored());
+    }
+
+    @Test
+    void localCopyWhoseNewEditsDoNotFit_isReportedWhenThatIsKnown() {
+        for (int paste = 0; paste < 4; paste++) {
+            ann.type(PASTE);
+        }
+        YDocument copy = new YDocument();
+        copy.apply(ann.saved().document.encode());
+        copy.text("notes").insert(0, "y".repeat(LIMIT));
+        ann.document.apply(copy.encode());
+        ann.sync(Messages.UPDATE, copy.encode());
+
+        waitAMinute();
+        assertEquals(List.of("read-write", FULL), ann.read().events);
     }
 }

@@ -98,6 +98,29 @@ final class YEndpointTest {
     }
 
     @Test
+    void readerWhoReturnsWithEdits_isToldOfTheRefusal() {
+        open(YAccess.WRITE).type("Hello");
+        YDocument copy = new YDocument();
+        copy.apply(open(YAccess.READ).document.encode());
+        assertEquals(List.of(), Browser.open(endpoint, PAGE, YAccess.READ, copy).denied);
+
+        copy.text("notes").insert(0, "offline");
+        assertEquals(List.of("this document is read-only"), Browser.open(endpoint, PAGE, YAccess.READ, copy).denied);
+    }
+
+    @Test
+    void slowBrowser_isToldOfARefusalWhenItReadsAgain() {
+        Browser reader = open(YAccess.READ);
+        reader.isReady = false;
+        reader.type("x");
+        reader.type("y");
+        reader.isReady = true;
+        endpoint.resume();
+        reader.talk();
+        assertEquals(List.of("this document is read-only"), reader.denied);
+    }
+
+    @Test
     void strangers_areClosedAtOnce() {
         Browser stranger = open(YAccess.NONE);
         assertEquals(YSession.FORBIDDEN, stranger.closeCode);
