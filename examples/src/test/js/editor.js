@@ -1,12 +1,20 @@
-import { EditorView } from '@codemirror/view'
+import { EditorView, placeholder } from '@codemirror/view'
 import { yCollab } from 'y-codemirror.next'
-import { WebsocketProvider } from 'y-websocket'
+import { readAuthMessage } from 'y-protocols/auth'
+import { WebsocketProvider, messageAuth } from 'y-websocket'
 import * as Y from 'yjs'
 
 const ydoc = new Y.Doc()
-const provider = new WebsocketProvider(document.body.dataset.server, 'notes', ydoc)
-const extensions = [yCollab(ydoc.getText('codemirror'), provider.awareness)]
+const provider = new WebsocketProvider(document.body.dataset.server, 'notes', ydoc, { disableBc: true })
+const frame = EditorView.theme({ '&': { border: '1px solid gray' }, '.cm-content': { minHeight: '80vh' } })
+const extensions = [frame, placeholder('Type here'), yCollab(ydoc.getText('codemirror'), provider.awareness)]
 const view = new EditorView({ extensions, parent: document.body })
+view.focus()
+
+const notice = document.body.appendChild(document.createElement('p'))
+provider.on('status', ({ status }) => { notice.textContent = status })
+provider.messageHandlers[messageAuth] = (encoder, decoder) =>
+  readAuthMessage(decoder, ydoc, (doc, reason) => { notice.textContent = `Not saved: ${reason}` })
 
 // The page "Collaborative editors" shows the lines above. This one is for CodeMirrorInBrowserTest.
 Object.assign(window, { provider, view })

@@ -23,3 +23,13 @@ window.editor = new Editor({
   element: document.body,
   extensions: [Document, Paragraph, Text, Collaboration.configure({ document: ydoc })]
 })
+
+// The page "Collaborative editors" shows the lines below.
+const notice = document.body.appendChild(document.createElement('p'))
+provider.on('stateless', ({ payload }) => {
+  if (payload.startsWith('{"crdt4j":')) notice.textContent = `Not saved: ${JSON.parse(payload).reason}`
+})
+provider.on('unsyncedChanges', () => { if (!provider.hasUnsyncedChanges) notice.textContent = '' })
+provider.on('authenticated', () => editor.setEditable(provider.authorizedScope !== 'readonly'))
+provider.on('authenticationFailed', ({ reason }) => { notice.textContent = `Not saved: ${reason}` })
+provider.on('close', ({ event }) => { notice.textContent = `Not connected. ${event.reason}` })

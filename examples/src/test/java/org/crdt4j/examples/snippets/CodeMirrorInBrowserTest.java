@@ -20,6 +20,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.server.YServer;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.endpoint.YGrant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +86,7 @@ final class CodeMirrorInBrowserTest {
         window.open(page.toUri().toString());
         window.await(TEXT + " === '|'");
         window.evaluate("provider.awareness.setLocalStateField('user', { name: '" + name + "' });"
-                + " provider.on('connection-close', event => { window.closeCode = event?.code }); view.focus()");
+                + " provider.on('connection-close', event => { window.closeCode = event?.code })");
         return window;
     }
 
@@ -120,6 +121,21 @@ final class CodeMirrorInBrowserTest {
             }
         }
         ann.await("document.querySelector('.cm-ySelectionInfo')?.textContent === 'bob'");
+    }
+
+    @Test
+    void pageIsVisible_andShowsARefusal() throws Exception {
+        notes.update(document -> document.text("codemirror").insert(0, "|"));
+        YServer server = YServer.builder(dublin)
+                .origins("*")
+                .access(request -> YGrant.read("ann"))
+                .start();
+        opened.push(server);
+        ann = window("ann", server.port());
+        ann.await("view.contentDOM.offsetHeight > innerHeight / 2");
+
+        ann.press("x");
+        ann.await("document.body.innerText.includes('Not saved: this document is read-only')");
     }
 
     /** A server in a process of its own. Its arguments are the file and the port; it prints the port. */
