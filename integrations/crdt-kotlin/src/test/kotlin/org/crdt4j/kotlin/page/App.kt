@@ -117,8 +117,9 @@ class TodoModel(private val space: Space, scope: CoroutineScope) {
 suspend fun logOut(spaces: Spaces, folder: File) {
     spaces.sendAll(30.seconds) // throws a SyncException if changes stay unsent
     withContext(Dispatchers.IO) {
+        val hasSetAsideWork = spaces.sync().setAside().isNotEmpty()
         spaces.close()
-        folder.deleteRecursively()
+        if (!hasSetAsideWork) folder.deleteRecursively()
     }
 }
 // end

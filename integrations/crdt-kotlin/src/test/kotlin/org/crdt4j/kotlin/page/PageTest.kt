@@ -96,6 +96,20 @@ class PageTest {
     }
 
     @Test
+    fun workThatWasSetAsideOutlivesTheLogout() = withScreens {
+        val phone = phoneOf("ann")
+        val space = phone.space("notices")
+        space.awaitSynced()
+        space.edit { set<String>("notes").add("Tile is broken") }
+        space.reports().first { it.reason().isPresent }
+        space.sync().reset()
+
+        logOut(phone, folder.resolve("ann"))
+
+        assertEquals(setOf("Tile is broken"), phoneOf("ann").sync().setAside().single().read().set<String>("notes").elements())
+    }
+
+    @Test
     fun theStatusSaysThatASpaceIsDenied_orThatItsChangesAreRefused() = withScreens {
         val phone = phoneOf("ann")
         val (denied, readOnly) = listOf("private", "notices").map { TodoModel(phone.space(it), backgroundScope) }
