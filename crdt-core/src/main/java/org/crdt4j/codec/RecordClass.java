@@ -5,9 +5,13 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -250,7 +254,7 @@ record RecordClass(
 
     private Object construct(@Nullable Object[] components) {
         try {
-            return description.construct(components);
+            return callConstructor(components);
         } catch (InvocationTargetException thrown) {
             if (thrown.getCause() instanceof VirtualMachineError error) {
                 throw error;
@@ -260,5 +264,32 @@ record RecordClass(
         } catch (IllegalArgumentException mismatch) {
             throw Refusals.refused(this, "has components of other types than " + describe(), mismatch);
         }
+    }
+
+    /* A constructor may sort or filter a collection in place, which was possible when the value was written. */
+    private Object callConstructor(@Nullable Object[] components) throws InvocationTargetException {
+        try {
+            return description.construct(components);
+        } catch (InvocationTargetException thrown) {
+            if (!(thrown.getCause() instanceof UnsupportedOperationException)) {
+                throw thrown;
+            }
+            @Nullable Object[] copies = new Object[components.length];
+            for (int index = 0; index < copies.length; index++) {
+                copies[index] = modifiable(description.parts().get(index).type(), components[index]);
+            }
+            return description.construct(copies);
+        }
+    }
+
+    private static @Nullable Object modifiable(Class<?> declared, @Nullable Object component) {
+        if (component instanceof List<?> list && declared.isAssignableFrom(ArrayList.class)) {
+            return new ArrayList<>(list);
+        } else if (component instanceof Set<?> set && declared.isAssignableFrom(LinkedHashSet.class)) {
+            return new LinkedHashSet<>(set);
+        } else if (component instanceof Map<?, ?> map && declared.isAssignableFrom(LinkedHashMap.class)) {
+            return new LinkedHashMap<>(map);
+        }
+        return component;
     }
 }
