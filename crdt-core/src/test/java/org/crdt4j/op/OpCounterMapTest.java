@@ -31,6 +31,16 @@ final class OpCounterMapTest {
     }
 
     @Test
+    void fragmentsOfOnePart_joinToAllItsKeys() {
+        var tea = new KeyedSums.Part<>(2, Map.of("tea", BigInteger.ONE));
+        var milk = new KeyedSums.Part<>(2, Map.of("milk", BigInteger.TWO));
+
+        assertEquals(
+                Map.of("tea", BigInteger.ONE, "milk", BigInteger.TWO),
+                tea.join(milk).sums());
+    }
+
+    @Test
     void concurrentCountsOfAKey_allCount_andOtherKeysAreAtZero() {
         Tagged<OpCounterMap.Add<String>> up = a.update(map -> map.increment("tea", 5));
         Tagged<OpCounterMap.Add<String>> down = b.update(map -> map.decrement("tea", 2));
