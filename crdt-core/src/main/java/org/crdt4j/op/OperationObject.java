@@ -64,6 +64,9 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
     /* what the effect of a collected operation has thrown */
     private @Nullable Throwable interruption;
 
+    /* An observer runs after the effect, so what it throws interrupts nothing. */
+    private boolean hasObserverFailed;
+
     private OperationObject(OpType<T, O, S> type, ReplicaContext replicaContext) {
         this.type = type;
         this.replicaContext = replicaContext;
@@ -301,10 +304,13 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
             collected.add(logged);
         }
         isDeleted = false;
+        hasObserverFailed = false;
         try {
             effect.run();
         } catch (Throwable failure) {
-            interruption = failure;
+            if (!hasObserverFailed) {
+                interruption = failure;
+            }
             throw failure;
         }
         return logOf(List.of(logged));
@@ -395,10 +401,16 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
 
     @Override
     public void observe(@Nullable Consumer<? super C> newObserver) {
-        observer = newObserver;
+        observer = newObserver == null
+                ? null
+                : change -> {
+                    hasObserverFailed = true;
+                    newObserver.accept(change);
+                    hasObserverFailed = false;
+                };
         Generation<T, O, S, C> existing = present;
         if (existing != null) {
-            existing.object.observe(newObserver);
+            existing.object.observe(observer);
         }
     }
 
