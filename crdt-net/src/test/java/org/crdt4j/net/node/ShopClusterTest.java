@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 /** A {@link Shop} refuses no sale, sells nothing twice, and stays as small as it was after its first days. */
 @Tag("slow")
 @Timeout(value = 3600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-final class ShopTest {
+final class ShopClusterTest {
     private static final int WEEK = 7;
 
     /** The numbers of events get more digits, which takes less room than one more identity. */
