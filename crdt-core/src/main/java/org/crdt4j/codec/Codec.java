@@ -570,10 +570,9 @@ public final class Codec {
 
         /** Like {@link #register(Class, int)}, but one later registration of the same class with the same number replaces this one. */
         @InternalApi
-        public Builder registerByDefault(Class<?> type, int id) {
+        public void registerByDefault(Class<?> type, int id) {
             register(type, id);
             replaceable.add(type);
-            return this;
         }
 
         private Builder add(Class<?> type, int id, Supplier<KnownClass> known) {

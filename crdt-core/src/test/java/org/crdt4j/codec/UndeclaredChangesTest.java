@@ -19,7 +19,9 @@ final class UndeclaredChangesTest {
     private static final ClassHistory ADDED = ClassHistory.start("id").added("amount", 0);
 
     private static Codec.Builder with(Class<?> type) {
-        return Codec.builder().registerByDefault(type, 100);
+        Codec.Builder builder = Codec.builder();
+        builder.registerByDefault(type, 100);
+        return builder;
     }
 
     private static int changes(Codec.Builder here, Codec.Builder stored) {
