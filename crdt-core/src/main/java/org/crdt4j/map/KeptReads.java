@@ -154,7 +154,10 @@ public final class KeptReads {
             return;
         }
         version = store;
-        if (known != null && known != store) {
+        if (known == null || known == store) {
+            return;
+        }
+        try {
             Set<Object> changed = new HashSet<>();
             forEachDifference(known, store, (key, before, after) -> {
                 if (followKey(key, (KeyStore<?>) before, (KeyStore<?>) after)) {
@@ -163,6 +166,9 @@ public final class KeptReads {
             });
             last = last == null ? null : last.without(changed);
             ofOtherReader = ofOtherReader == null ? null : ofOtherReader.without(changed);
+        } catch (Throwable failure) { // the comparison calls equals of the application
+            clear();
+            throw failure;
         }
     }
 
