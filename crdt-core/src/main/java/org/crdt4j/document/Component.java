@@ -448,15 +448,25 @@ final class Component {
 
     /* A stored default would end the report of the content that this register does not read. */
     private boolean seemsRenamed(Policy<?> owner, Document root, List<List<String>> paths, Object record) {
-        return isPlainRegister()
-                && Place.documentsAt(root, paths).stream().anyMatch(any -> UnreadFields.fitsOne(this, owner, any))
-                && !hasOtherKotlinDefault(record, 0);
+        if (isPlainRegister()) {
+            for (Document document : Place.documentsAt(root, paths)) {
+                if (UnreadFields.fitsOne(this, owner, document)) {
+                    return !hasOtherKotlinDefault(record, 0);
+                }
+            }
+        }
+        return false;
     }
 
     /* Only registers and nested records have defaults that another version of the record can change. */
     private boolean isUnwritten(List<Place> places) {
         if (kind == Kind.REGISTER) {
-            return places.stream().allMatch(place -> place.storedValue() == null);
+            for (Place place : places) {
+                if (place.storedValue() != null) {
+                    return false;
+                }
+            }
+            return true;
         }
         return isRecord && !optional && !field.isAt(places);
     }

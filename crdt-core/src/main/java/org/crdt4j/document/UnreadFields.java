@@ -49,9 +49,12 @@ final class UnreadFields {
 
     /** Returns whether an absent component fits a field that is reported. */
     static boolean fitsOne(Component component, Policy<?> policy, Document document) {
-        return document.keys().stream()
-                .anyMatch(field ->
-                        inRecord(policy, document, field).isPresent() && mayHaveBeen(component, document, field));
+        for (Field field : document.frozenStore().keys()) {
+            if (inRecord(policy, document, field).isPresent() && mayHaveBeen(component, document, field)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean mayHaveBeen(Component component, Document document, Field field) {
