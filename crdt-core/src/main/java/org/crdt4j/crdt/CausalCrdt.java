@@ -378,6 +378,12 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         forEachVisibleDot(store, action);
     }
 
+    /** Passes on all dots of the store. It does not freeze the store, which would make the next changes copy parts of it. */
+    @InternalApi
+    public final void forEachStoredDot(DotConsumer action) {
+        store.forEachDot(action);
+    }
+
     /**
      * Passes on the dots of a store that identify its visible value. May be called while another thread reads this object.
      *

@@ -106,7 +106,7 @@ public final class TraceWarning implements Upkeep {
         long[] counts = {0, 0};
         causal.forEachVisibleDot((DotConsumer.OfRuns) (origin, low, high) -> counts[0]++);
         if (!(live instanceof RemoveWinsSet<?>)) {
-            causal.frozenStore().forEachDot((DotConsumer.OfRuns) (origin, low, high) -> counts[1]++);
+            causal.forEachStoredDot((DotConsumer.OfRuns) (origin, low, high) -> counts[1]++);
         }
         return counts;
     }
