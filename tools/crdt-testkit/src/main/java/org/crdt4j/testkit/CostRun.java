@@ -63,7 +63,8 @@ final class CostRun<T> implements AutoCloseable {
     CostRun(Placement<T> placement, Codec codec) {
         this.placement = placement;
         AtomicLong micros = new AtomicLong();
-        InstantSource time = () -> Instant.parse("2026-01-01T00:00:00Z").plusNanos(1_000 * micros.incrementAndGet());
+        Instant start = Instant.parse("2026-01-01T00:00:00Z");
+        InstantSource time = () -> start.plusNanos(1_000 * micros.incrementAndGet());
         writer = open(1, codec, time);
         peer = open(2, codec, time);
     }
