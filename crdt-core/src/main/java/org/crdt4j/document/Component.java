@@ -384,7 +384,7 @@ final class Component {
         if (after != null
                 && mayNeedDefault
                 && isUnwritten(places)
-                && (seemsRenamed(presence.policy(), root, paths, record)
+                && (seemsRenamed(presence.policy(), plan, paths, record)
                         || writesDefaults(places, read, after, record, plan))) {
             return;
         }
@@ -446,10 +446,10 @@ final class Component {
                         argumentOf(withoutKotlinDefault(depth).orNull()), record);
     }
 
-    /* A stored default would end the report of the content that this register does not read. */
-    private boolean seemsRenamed(Policy<?> owner, Document root, List<List<String>> paths, Object record) {
-        if (isPlainRegister()) {
-            for (Document document : Place.documentsAt(root, paths)) {
+    /* A stored default would end the report of the content that this register does not read. A replacement states each value, so it stores one. */
+    private boolean seemsRenamed(Policy<?> owner, WritePlan plan, List<List<String>> paths, Object record) {
+        if (isPlainRegister() && plan.purpose != WritePlan.Purpose.REPLACEMENT) {
+            for (Document document : Place.documentsAt(plan.root, paths)) {
                 if (UnreadFields.fitsOne(this, owner, document)) {
                     return !hasOtherKotlinDefault(record, 0);
                 }
