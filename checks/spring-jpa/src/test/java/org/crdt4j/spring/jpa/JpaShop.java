@@ -3,6 +3,8 @@ package org.crdt4j.spring.jpa;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spring.snippets.Carts;
 import org.crdt4j.spring.snippets.Order;
@@ -12,6 +14,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The cart of the manual behind a query of JPA, with the defaults of Spring Boot: open-in-view, and a pool of ten connections. */
@@ -49,5 +52,16 @@ class JpaShop {
         CompletableFuture.runAsync(() -> catalog.change(item, cents + 1), task -> new Thread(task).start())
                 .join();
         return () -> catalog.price(item);
+    }
+
+    /** Clears the labels, and returns the different results of two calls. */
+    @PostMapping("/labels/{item}")
+    String reloadLabel(@PathVariable("item") String item, @RequestParam("readFirst") boolean readsFirst) {
+        if (readsFirst) {
+            products.findById(item).orElseThrow();
+        }
+        catalog.clearLabels();
+        products.findAll();
+        return Stream.of(catalog.label(item), catalog.label(item)).distinct().collect(Collectors.joining(", "));
     }
 }

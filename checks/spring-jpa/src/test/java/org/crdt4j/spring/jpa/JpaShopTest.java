@@ -150,6 +150,17 @@ final class JpaShopTest {
     }
 
     @Test
+    void requestThatClearsACache_fillsItAgain_butOnlyForItselfIfItHasOlderEntities() {
+        Catalog catalog = first.getBean(Catalog.class);
+
+        assertEquals("milk 1", send(first, "POST", "/labels/milk?readFirst=false", ""));
+        assertEquals("milk 1", catalog.label("milk"));
+
+        assertEquals("milk 2", send(first, "POST", "/labels/milk?readFirst=true", ""));
+        assertEquals("milk 3", catalog.label("milk"));
+    }
+
+    @Test
     void write_isSeenByItsTransaction_andByOthersAfterTheCommit() {
         Catalog catalog = first.getBean(Catalog.class);
         first.getBean(TransactionTemplate.class).executeWithoutResult(status -> {

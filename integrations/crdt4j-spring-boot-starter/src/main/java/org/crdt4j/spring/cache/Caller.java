@@ -11,15 +11,27 @@ import org.springframework.util.ClassUtils;
  * @param snapshot the earliest time at which the caller may have read the data that it sees. A transaction and a persistence context
  *     answer with what they have read earlier
  * @param transaction that of the caller, if it has one
+ * @param request that of the caller, if it has a persistence context but no transaction
  */
-record Caller(long began, long snapshot, @Nullable CacheTransaction transaction) {
+record Caller(
+        long began,
+        long snapshot,
+        @Nullable CacheTransaction transaction,
+        @Nullable CacheRequest request) {
 
     private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
             "org.springframework.transaction.support.TransactionSynchronizationManager", Caller.class.getClassLoader());
 
     static Caller current() {
         long now = Ticks.now();
-        return HAS_TRANSACTIONS ? SpringTransactions.callerAt(now) : new Caller(now, now, null);
+        return HAS_TRANSACTIONS ? SpringTransactions.callerAt(now) : new Caller(now, now, null, null);
+    }
+
+    /** Lets a request that has loaded no entity fill the cache after its own eviction, as it does to warm the cache up. */
+    void afterEviction() {
+        if (request != null) {
+            SpringTransactions.restartIfWithoutData(request);
+        }
     }
 
     boolean maySeeUncommittedData() {

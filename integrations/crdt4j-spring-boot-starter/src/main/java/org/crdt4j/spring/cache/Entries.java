@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,13 @@ final class Entries {
         }
     }
 
-    private record Load(CompletableFuture<@Nullable Object> result, long since) {}
+    /** A running load. It has a thread until the call of its loader returns. */
+    private record Load(
+            CompletableFuture<@Nullable Object> result, long since, AtomicReference<@Nullable Thread> thread) {
+        boolean isOfThisThread() {
+            return Thread.currentThread().equals(thread.get());
+        }
+    }
 
     final String name;
     final long maximumSize;
@@ -93,13 +100,24 @@ final class Entries {
     private @Nullable Entry peek(Object key, Caller caller) {
         CacheTransaction transaction = caller.transaction();
         if (transaction != null) {
-            Entry own = transaction.find(this, key);
-            if (own != null && isAlive(own) && invalidations.isKeyValid(key, own.group, own.since)) {
+            Entry own = ifValid(key, transaction.find(this, key));
+            if (own != null) {
                 return own;
             } else if (transaction.bypasses(this, key)) {
                 return null;
             }
         }
+        Entry shared = shared(key);
+        return shared != null || caller.request() == null
+                ? shared
+                : ifValid(key, caller.request().find(this, key));
+    }
+
+    private @Nullable Entry ifValid(Object key, @Nullable Entry own) {
+        return own != null && isAlive(own) && invalidations.isKeyValid(key, own.group, own.since) ? own : null;
+    }
+
+    private @Nullable Entry shared(Object key) {
         Entry entry = values.getIfPresent(key);
         if (entry == null || (isAlive(entry) && invalidations.isGroupValid(entry.group, entry.since))) {
             return entry;
@@ -113,12 +131,14 @@ final class Entries {
         return System.nanoTime() - entry.bornNanos < lifetimeNanos;
     }
 
-    /** Keeps a value that was read: for all callers if it is committed and current, and otherwise for the caller's transaction. */
+    /** Keeps a value that was read: for all callers if it is committed and current, and otherwise for the caller's transaction or request. */
     void fill(Object key, @Nullable Object value, Caller caller) {
         Entry entry = new Entry(value, groupOf(key), caller.snapshot(), System.nanoTime());
         boolean isShared = !caller.maySeeUncommittedData() && share(key, entry);
         if (!isShared && caller.transaction() != null) {
             caller.transaction().keep(this, key, entry.from(caller.began()));
+        } else if (!isShared && caller.request() != null) {
+            caller.request().keep(this, key, entry.from(caller.began()));
         }
     }
 
@@ -153,6 +173,7 @@ final class Entries {
             }
         }
         invalidateElsewhere(Set.of(group));
+        caller.afterEviction();
     }
 
     void evict(Object key, Caller caller) {
@@ -161,6 +182,7 @@ final class Entries {
         Set<Integer> groups = drop(Set.of(key));
         if (!isDeferred) {
             invalidateElsewhere(groups);
+            caller.afterEviction();
         }
     }
 
@@ -170,6 +192,7 @@ final class Entries {
         Set<Integer> groups = dropAll();
         if (!isDeferred) {
             invalidateElsewhere(groups);
+            caller.afterEviction();
         }
     }
 
@@ -202,21 +225,26 @@ final class Entries {
 
     /**
      * Loads a missing value once for all callers. One that comes after an invalidation does not join a load from before it, and one that
-     * may see uncommitted data loads for itself.
+     * may see uncommitted data loads for itself. So does a loader that asks for its own key, which would otherwise wait for itself.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // finish passes the outcome on
     CompletableFuture<@Nullable Object> load(
             Object key, Supplier<? extends CompletableFuture<?>> loader, Caller caller) {
         int group = groupOf(key);
-        Load mine = new Load(new CompletableFuture<>(), caller.snapshot());
+        Load mine =
+                new Load(new CompletableFuture<>(), caller.snapshot(), new AtomicReference<>(Thread.currentThread()));
         Load load = caller.maySeeUncommittedData()
                 ? mine
                 : Objects.requireNonNull(loads.merge(
                         key,
                         mine,
-                        (running, next) -> invalidations.isKeyValid(key, group, running.since) ? running : next));
+                        (running, next) ->
+                                invalidations.isKeyValid(key, group, running.since) && !running.isOfThisThread()
+                                        ? running
+                                        : next));
         if (load == mine) {
             start(key, loader, caller).whenComplete((value, failure) -> finish(key, mine, caller, value, failure));
+            mine.thread.set(null);
         }
         return load.result.copy();
     }

@@ -22,10 +22,12 @@ public final class RequestStart implements Filter, Ordered {
     /** Creates the filter. */
     public RequestStart() {}
 
-    static @Nullable Long ofThisThread() {
+    static @Nullable CacheRequest ofThisThread() {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
         try {
-            return request == null ? null : (Long) request.getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST);
+            return request == null
+                    ? null
+                    : (CacheRequest) request.getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST);
         } catch (IllegalStateException ended) {
             return null; // the application has passed the attributes to a task that outlasts the request
         }
@@ -35,7 +37,7 @@ public final class RequestStart implements Filter, Ordered {
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (request.getAttribute(ATTRIBUTE) == null) {
-            request.setAttribute(ATTRIBUTE, Caller.current().snapshot());
+            request.setAttribute(ATTRIBUTE, new CacheRequest(Caller.current().snapshot()));
         }
         chain.doFilter(request, response);
     }

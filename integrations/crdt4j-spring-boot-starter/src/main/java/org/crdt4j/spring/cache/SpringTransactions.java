@@ -66,20 +66,32 @@ public final class SpringTransactions implements BeanPostProcessor, TransactionE
             Callbacks known = CURRENT.get();
             Callbacks callbacks = known != null && known.transaction.isOpen() ? known : open(false);
             TransactionSynchronizationManager.registerSynchronization(callbacks); // Spring keeps them in a set
-            return new Caller(now, callbacks.transaction.snapshot, callbacks.transaction);
+            return new Caller(now, callbacks.transaction.snapshot, callbacks.transaction, null);
         } else if (isUnbound()) {
             LAST_UNBOUND.get()[0] = now;
-            return new Caller(now, now, null);
+            return new Caller(now, now, null, null);
         }
-        return new Caller(now, boundSince(), null);
+        CacheRequest request = request();
+        return new Caller(now, boundSince(request), null, request);
+    }
+
+    /* An asynchronous method evicts on another thread, which does not have the persistence context of the request. */
+    static void restartIfWithoutData(CacheRequest request) {
+        if (request.equals(request())
+                && !isUnbound()
+                && TransactionSynchronizationManager.getResourceMap().values().stream()
+                        .filter(SpringTransactions::holdsData)
+                        .allMatch(PersistenceContexts::isEmpty)) {
+            request.restart();
+        }
     }
 
     private static Callbacks open(boolean isAtBegin) {
         /* Without an actual transaction, as with the propagation SUPPORTS, each write is committed at once. */
         boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                 || !TransactionSynchronizationManager.isActualTransactionActive();
-        Callbacks callbacks =
-                new Callbacks(new CacheTransaction(isUnbound() ? Ticks.now() : boundSince(), isReadOnly), isAtBegin);
+        Callbacks callbacks = new Callbacks(
+                new CacheTransaction(isUnbound() ? Ticks.now() : boundSince(request()), isReadOnly), isAtBegin);
         CURRENT.set(callbacks);
         return callbacks;
     }
@@ -98,9 +110,12 @@ public final class SpringTransactions implements BeanPostProcessor, TransactionE
         return type.startsWith("org.springframework.orm.") || type.startsWith("org.springframework.jdbc.");
     }
 
-    private static long boundSince() {
-        Long ofRequest = HAS_REQUESTS ? RequestStart.ofThisThread() : null;
-        return ofRequest != null ? ofRequest : LAST_UNBOUND.get()[0];
+    private static @Nullable CacheRequest request() {
+        return HAS_REQUESTS ? RequestStart.ofThisThread() : null;
+    }
+
+    private static long boundSince(@Nullable CacheRequest request) {
+        return request != null ? request.snapshot() : LAST_UNBOUND.get()[0];
     }
 
     private record Callbacks(CacheTransaction transaction, boolean isBeginKnown) implements TransactionSynchronization {

@@ -133,6 +133,12 @@ final class TransactionsTest {
     }
 
     @Test
+    void loaderThatAsksForItsOwnKey_doesNotWaitForItself() {
+        assertEquals("loaded", inAnotherRequest(() -> cache.get("milk", () -> cache.get("milk", () -> "loaded"))));
+        assertEquals("loaded", cache.get("milk", String.class));
+    }
+
+    @Test
     void threadWithASessionOfABroker_fillsTheCache() {
         TransactionSynchronizationManager.bindResource("broker", "session");
         try {
