@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.crdt4j.causality.DotMap;
@@ -97,6 +98,11 @@ public final class DocumentLawsTest {
             return verb == Verb.CHANGE && (isThis || isBelow);
         }
 
+        /** An increment by 0 adds the field, but is no event of the counter, so its delta has no total. */
+        boolean addsZero() {
+            return inside instanceof ResettableCounterLawsTest.Op step && step.amount() == 0;
+        }
+
         private static boolean startsWith(List<String> names, List<String> prefix) {
             return names.size() >= prefix.size()
                     && names.subList(0, prefix.size()).equals(prefix);
@@ -119,6 +125,7 @@ public final class DocumentLawsTest {
         Op later = event.operation();
         return event.origin().equals(earlier.origin())
                 && later.kind.equals(Optional.of(Kind.COUNTER))
+                && !later.addsZero()
                 && later.kind.equals(earlier.operation().kind)
                 && later.names.equals(earlier.operation().names);
     }
@@ -282,7 +289,7 @@ public final class DocumentLawsTest {
             if (op.removes(leaf)) {
                 return List.of(removal);
             }
-            return op.names.equals(leaf.names()) && type.isInstance(op.inside)
+            return op.names.equals(leaf.names()) && type.isInstance(op.inside) && !op.addsZero()
                     ? List.of(type.cast(op.inside))
                     : List.of();
         });
@@ -367,6 +374,11 @@ public final class DocumentLawsTest {
             }
         }
         return fields;
+    }
+
+    @Example
+    void incrementByZeroOvertakesAnEarlierIncrement() {
+        Laws.of(subject()).check(-19154L);
     }
 
     @Property(tries = 40)
