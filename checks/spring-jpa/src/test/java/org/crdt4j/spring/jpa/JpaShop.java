@@ -58,7 +58,7 @@ class JpaShop {
     @PostMapping("/labels/{item}")
     String reloadLabel(@PathVariable("item") String item, @RequestParam("readFirst") boolean readsFirst) {
         if (readsFirst) {
-            products.findById(item).orElseThrow();
+            products.findAll();
         }
         catalog.clearLabels();
         products.findAll();
