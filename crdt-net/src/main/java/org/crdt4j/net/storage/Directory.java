@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
@@ -24,6 +23,7 @@ final class Directory {
     private static final String TEMPORARY = "snapshot-unfinished";
 
     /* Checking a file costs as much as an update that is not forced. */
+    private static final int DIGITS = 19;
     private static final int UPDATES_PER_CHECK = 100;
 
     private final Path path;
@@ -53,11 +53,17 @@ final class Directory {
     }
 
     Path snapshot(long generation) {
-        return path.resolve(String.format(Locale.ROOT, "snapshot-%019d", generation));
+        return file("snapshot-", generation);
     }
 
     Path journal(long generation) {
-        return path.resolve(String.format(Locale.ROOT, "journal-%019d", generation));
+        return file("journal-", generation);
+    }
+
+    /* Updates ask for the snapshot, and String.format would take longer than the check of the file. */
+    private Path file(String kind, long generation) {
+        String digits = Long.toString(generation);
+        return path.resolve(kind + "0".repeat(DIGITS - digits.length()) + digits);
     }
 
     /** The snapshot that is being written; a rename commits it. */
