@@ -182,7 +182,8 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
             copy.memo = memo;
             return copy;
         }
-        DotTable<K, S> known = flat;
+        /* A transaction and its object both copy one table. Each would flatten a full patch at its first write. */
+        DotTable<K, S> known = patch != null && patch.hasMostOverrides() ? flat() : flat;
         DotTable<K, S> base = known == null ? this : known;
         base.isShared = true;
         copy = new DotTable<>(base.rows, base.column, false, editor);

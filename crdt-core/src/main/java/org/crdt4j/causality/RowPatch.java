@@ -77,7 +77,12 @@ final class RowPatch<K, S extends DotStore<S>> {
 
     /** Returns whether the table has to get arrays of its own before the next write. */
     boolean isFull() {
-        return overrides >= maxOverrides() || writes > keys.capacity() / ROWS_PER_WRITE + MIN_WRITES || hasCollisions;
+        return hasMostOverrides() || writes > keys.capacity() / ROWS_PER_WRITE + MIN_WRITES || hasCollisions;
+    }
+
+    /** Returns whether a copy of this patch is full too. */
+    boolean hasMostOverrides() {
+        return overrides >= maxOverrides();
     }
 
     int size() {

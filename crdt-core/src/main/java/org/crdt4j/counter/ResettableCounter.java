@@ -186,10 +186,11 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     @Override
     protected CountStore join(CountStore mine, CountStore theirs, JoinScope scope) {
         BigInteger before = isObserved() ? mine.sum() : null;
-        if (before != null && mine.take(theirs, scope.theirs(), owner())) {
+        CountStore owned = mine.ownedBy(owner());
+        if (owned.take(theirs, scope.theirs(), owner())) {
             scope.markChanged();
-            report(change(before, mine.sum()));
-            return mine;
+            report(before == null ? null : change(before, owned.sum()));
+            return owned;
         }
         CountStore joined = super.join(mine, theirs, scope);
         return scope.changed() ? joined.ownedBy(scope.owner()) : joined;

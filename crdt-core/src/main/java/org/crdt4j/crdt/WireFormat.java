@@ -215,10 +215,12 @@ public interface WireFormat<T> {
             @Override
             public void write(VersionVector vector, WireOutput out) {
                 out.writeSize(vector.size());
-                vector.forEach((origin, counter) -> {
-                    out.writeReplica(origin);
-                    out.writeCount(counter);
-                });
+                if (!vector.isEmpty()) {
+                    vector.forEach((origin, counter) -> {
+                        out.writeReplica(origin);
+                        out.writeCount(counter);
+                    });
+                }
             }
 
             @Override
