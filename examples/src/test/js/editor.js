@@ -12,9 +12,14 @@ const view = new EditorView({ extensions, parent: document.body })
 view.focus()
 
 const notice = document.body.appendChild(document.createElement('p'))
-provider.on('status', ({ status }) => { notice.textContent = status })
-provider.messageHandlers[messageAuth] = (encoder, decoder) =>
-  readAuthMessage(decoder, ydoc, (doc, reason) => { notice.textContent = `Not saved: ${reason}` })
+notice.style.cssText = 'position: fixed; bottom: 0; background: white'
+let refusal = ''
+const show = state => { notice.textContent = refusal ? `Not saved: ${refusal}` : state }
+const refuse = reason => { refusal = reason; show() }
+provider.on('status', () => show(provider.wsconnected ? 'loading' : 'not connected'))
+provider.on('sync', isSynced => show(isSynced ? 'connected' : 'not connected'))
+provider.on('connection-close', event => { if (event?.code === 1009 || event?.code >= 4400) refuse(event.reason) })
+provider.messageHandlers[messageAuth] = (encoder, decoder) => readAuthMessage(decoder, ydoc, (doc, reason) => refuse(reason))
 
 // The page "Collaborative editors" shows the lines above. This one is for CodeMirrorInBrowserTest.
 Object.assign(window, { provider, view })

@@ -26,10 +26,16 @@ window.editor = new Editor({
 
 // The page "Collaborative editors" shows the lines below.
 const notice = document.body.appendChild(document.createElement('p'))
+notice.style.cssText = 'position: fixed; bottom: 0; background: white'
 provider.on('stateless', ({ payload }) => {
   if (payload.startsWith('{"crdt4j":')) notice.textContent = `Not saved: ${JSON.parse(payload).reason}`
 })
 provider.on('unsyncedChanges', () => { if (!provider.hasUnsyncedChanges) notice.textContent = '' })
-provider.on('authenticated', () => editor.setEditable(provider.authorizedScope !== 'readonly'))
+provider.on('authenticated', () => {
+  const mayWrite = provider.authorizedScope !== 'readonly'
+  editor.setEditable(mayWrite)
+  if (!mayWrite) notice.textContent = 'This document is read-only, so edits are not saved.'
+  else if (!provider.synced) notice.textContent ||= 'Loading'
+})
 provider.on('authenticationFailed', ({ reason }) => { notice.textContent = `Not saved: ${reason}` })
 provider.on('close', ({ event }) => { notice.textContent = `Not connected. ${event.reason}` })

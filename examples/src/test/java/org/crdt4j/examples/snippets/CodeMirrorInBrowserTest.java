@@ -136,6 +136,8 @@ final class CodeMirrorInBrowserTest {
 
         ann.press("x");
         ann.await("document.body.innerText.includes('Not saved: this document is read-only')");
+        ann.evaluate("view.dispatch({ changes: { from: 0, insert: '\\n'.repeat(200) } })");
+        ann.await("document.querySelector('body > p').getBoundingClientRect().bottom <= innerHeight");
     }
 
     /** A server in a process of its own. Its arguments are the file and the port; it prints the port. */
@@ -203,6 +205,7 @@ final class CodeMirrorInBrowserTest {
         bob.press("offline");
         notes.delete();
         ann.await("closeCode === 4410 && !provider.shouldConnect");
+        ann.await("document.body.innerText.includes('Not saved: the document was deleted')");
 
         ann.reload();
         ann.await("provider.synced");
