@@ -237,6 +237,8 @@ final class FollowersOnABadDayTest {
         SpaceFollower follower = follow("visits", spaces, pool, DAY, (space, connection) -> handled.add(space.name()));
         follower.close();
 
+        /* A connection that the pool is still opening would escape the eviction. */
+        await("the pool is full", () -> pool.getHikariPoolMXBean().getIdleConnections() == 2);
         address.setUrl(primaryUrl.replace(primary.address(), standby.address()));
         pool.getHikariPoolMXBean().softEvictConnections();
         await("the pool leads to the standby", () -> isOnStandby(pool));
