@@ -110,23 +110,18 @@ final class ByteWriter {
     }
 
     /** Writes a byte followed by a string if it is all ASCII; otherwise writes nothing and returns false. */
-    @SuppressWarnings("deprecation") // this getBytes keeps the low byte of each character, and allocates nothing
     boolean writeAscii(int first, String text) {
         int length = text.length();
-        /* The JIT compiler removes this loop for a string that is stored as Latin-1. */
+        reserve(1 + length);
+        bytes[size] = (byte) first;
         for (int index = 0; index < length; index++) {
-            if (text.charAt(index) > 0xFF) {
+            char character = text.charAt(index);
+            if (character > 0x7F) {
                 return false;
             }
+            bytes[size + 1 + index] = (byte) character;
         }
-        reserve(1 + length);
-        int start = size + 1;
-        text.getBytes(0, length, bytes, start);
-        if (!Octets.areAscii(bytes, start, start + length)) {
-            return false;
-        }
-        bytes[size] = (byte) first;
-        size = start + length;
+        size += 1 + length;
         return true;
     }
 

@@ -15,6 +15,9 @@ final class Text {
     private static final int SHORT_LENGTHS = 0x100 - Tag.SHORT_TEXT;
     private static final char REPLACEMENT = '\uFFFD';
 
+    /* shorter strings are written faster character by character */
+    private static final int FEW = 12;
+
     private static final String[] SINGLE = new String[0x80];
 
     static {
@@ -27,7 +30,7 @@ final class Text {
 
     /** Writes a string with its tag. */
     static void write(String text, ByteWriter out) {
-        if (text.length() < SHORT_LENGTHS && out.writeAscii(Tag.SHORT_TEXT + text.length(), text)) {
+        if (text.length() <= FEW && out.writeAscii(Tag.SHORT_TEXT + text.length(), text)) {
             return;
         }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);

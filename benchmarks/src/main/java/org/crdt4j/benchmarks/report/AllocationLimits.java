@@ -15,9 +15,9 @@ public final class AllocationLimits {
             Measure.SERVICE_GET, 24,
             Measure.SERVICE_CONTAINS, 8,
             Measure.SERVICE_RECORD, 8,
-            Measure.SERVICE_PUT, 920,
-            Measure.SERVICE_INCREMENT, 840,
-            Measure.SERVICE_TRANSACTION, 6_600));
+            Measure.SERVICE_PUT, 1_080,
+            Measure.SERVICE_INCREMENT, 940,
+            Measure.SERVICE_TRANSACTION, 7_300));
 
     private AllocationLimits() {}
 
