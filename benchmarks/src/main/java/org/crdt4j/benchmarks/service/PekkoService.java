@@ -8,18 +8,20 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ddata.DistributedData;
 import org.apache.pekko.cluster.ddata.Key;
-import org.apache.pekko.cluster.ddata.LWWMap;
-import org.apache.pekko.cluster.ddata.LWWMapKey;
+import org.apache.pekko.cluster.ddata.LWWRegister;
+import org.apache.pekko.cluster.ddata.LWWRegisterKey;
 import org.apache.pekko.cluster.ddata.Replicator;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
 import org.apache.pekko.pattern.Patterns;
 import org.crdt4j.benchmarks.pekko.LoopbackSystem;
 
-/** An {@code LWWMap} in the replicator of one node of Pekko. A thread asks that actor with local consistency, and waits for its answer. */
+/**
+ * The replicator of one node of Pekko. A thread asks that actor with local consistency, and waits for its answer. Each key is an
+ * {@code LWWRegister} of its own, because a put into one {@code LWWMap} of all keys takes many times as long.
+ */
 final class PekkoService implements Service {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final Key<LWWMap<String, String>> MAP = LWWMapKey.create("map");
 
     private final ActorSystem system = LoopbackSystem.start("service");
     private final ActorRef replicator = DistributedData.get(system).replicator();
@@ -39,13 +41,17 @@ final class PekkoService implements Service {
     }
 
     private int get(String key) {
-        var answer = (Replicator.GetSuccess<?>) ask(new Replicator.Get<>(MAP, Replicator.readLocal()));
-        return answer.get(MAP).get(key).get().length();
+        Key<LWWRegister<String>> entry = LWWRegisterKey.create(key);
+        var answer = (Replicator.GetSuccess<?>) ask(new Replicator.Get<>(entry, Replicator.readLocal()));
+        return answer.get(entry).getValue().length();
     }
 
     private int put(String key) {
-        Object answer = ask(new Replicator.Update<LWWMap<String, String>>(
-                MAP, LWWMap.create(), Replicator.writeLocal(), map -> map.put(self, key, key)));
+        Object answer = ask(new Replicator.Update<LWWRegister<String>>(
+                LWWRegisterKey.create(key),
+                LWWRegister.create(self, key),
+                Replicator.writeLocal(),
+                register -> register.withValue(self, key)));
         if (!(answer instanceof Replicator.UpdateSuccess<?>)) {
             throw new IllegalStateException("an update has failed: " + answer);
         }
