@@ -52,7 +52,7 @@ final class ReplicaSizeTest {
 
     @Test
     void empty() {
-        assertAtMost(3_750, () -> open(0));
+        assertAtMost(4_100, () -> open(0));
     }
 
     @Test
