@@ -21,9 +21,9 @@ final class Directory {
     private static final Logger LOGGER = System.getLogger("org.crdt4j.net");
     private static final Pattern NAME = Pattern.compile("(snapshot|journal)-([0-9]{19})");
     private static final String TEMPORARY = "snapshot-unfinished";
+    private static final int DIGITS = 19;
 
     /* Checking a file costs as much as an update that is not forced. */
-    private static final int DIGITS = 19;
     private static final int UPDATES_PER_CHECK = 100;
 
     private final Path path;
