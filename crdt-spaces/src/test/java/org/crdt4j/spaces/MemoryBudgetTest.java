@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The budget against the heap that the garbage collector finds. */
-@Tag("slow")
+@Tag("long")
 final class MemoryBudgetTest {
 
     @ParameterizedTest

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Nodes in this process, and a small replacement of Maelstrom that carries their messages. */
 @Timeout(600)
-@Tag("slow")
+@Tag("long")
 class MaelstromTest {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 /** Processes without any input, as started by a service manager or a container. */
 @Timeout(600)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there a process is ended without being asked")
-@Tag("slow")
+@Tag("long")
 final class ServeTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Each test blocks one kind of callback on more sockets than the web server has threads. The calls stay blocked until the test has ended, so
  * a socket that waited for one of them would never be served.
  */
-@Tag("slow")
+@Tag("long")
 final class BlockedSocketsTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
