@@ -95,6 +95,8 @@
   <build>
     <sourceDirectory>src/main/kotlin</sourceDirectory>
     <plugins>
+      <!-- The compiler needs the "idea" properties of .mvn/jvm.config. It sets them too, but Surefire
+           restores the earlier system properties when the tests of a parallel module end. -->
       <plugin>
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-maven-plugin</artifactId>
