@@ -12,7 +12,7 @@ final class Help {
         workloads go to benchmarks/results; all others, and reports with pictures, to benchmarks/target/results.
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
-          --page           measures and rewrites the page on performance, in about eight minutes; its parts for --only:
+          --page           measures and rewrites the page on performance, in ten minutes or more; its parts for --only:
                            updates, objects, nodes, libraries, cache, spaces, clients, editors, and four that are
                            measured only if they are named: plain, confirmed (a minute each), service (three) and keystrokes (five)
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
