@@ -16,6 +16,7 @@ module org.crdt4j.core {
     exports org.crdt4j.crdt;
     exports org.crdt4j.document;
     exports org.crdt4j.error;
+    exports org.crdt4j.events;
     exports org.crdt4j.flag;
     exports org.crdt4j.log;
     exports org.crdt4j.map;

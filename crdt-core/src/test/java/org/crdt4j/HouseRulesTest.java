@@ -50,6 +50,7 @@ final class HouseRulesTest {
             Map.entry("codec", 4),
             Map.entry("document", 4),
             Map.entry("replica", 6),
+            Map.entry("events", 7),
             Map.entry("forms", 7));
 
     private static final String REPLICA = ROOT + ".replica";
@@ -244,6 +245,8 @@ final class HouseRulesTest {
             .and()
             .haveNameNotMatching(
                     ".*\\.replica\\.(ListenerCalls|listen\\.(Callbacks|CallbackQueue|ListenerQueue|SinkQueue)).*")
+            .and()
+            .doNotHaveFullyQualifiedName(ROOT + ".events.ActionRunner") // it only passes on an interrupt
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".replica.exchange.Waiters")
             .and()

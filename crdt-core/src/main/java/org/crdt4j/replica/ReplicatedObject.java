@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.write.Admission;
@@ -87,6 +90,24 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
 
     Admission admission() {
         return access.admission(name);
+    }
+
+    /** {@return the time of the replica's clock, or 0 in a read-only view} */
+    @InternalApi
+    public long wallMillis() {
+        return access instanceof ReadOnlyAccess ? 0 : admission().clock().wallMillis();
+    }
+
+    /** {@return the identity under which the object is changed here} */
+    @InternalApi
+    public ReplicaId writer() {
+        return admission().id();
+    }
+
+    /** {@return the bytes of a value in the replica's codec} */
+    @InternalApi
+    public byte[] encode(Object value) {
+        return admission().codec().plain().encode(WireFormat.value(), value);
     }
 
     void checkSingle() {

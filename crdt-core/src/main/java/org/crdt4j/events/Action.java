@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.events;
+
+/**
+ * What the application does about a decided case or an oversold order. It runs on the thread that calls {@code upkeep},
+ * under no lock of the library.
+ *
+ * <p>An action runs <b>at least once</b>. One of the replicas that call {@code upkeep} runs all actions of an object,
+ * so in a calm cluster each runs once. If that replica completes no action for a minute while one is due, another takes
+ * over. An action can therefore run again after a crash, on both sides of a partition, or if it takes over a minute.
+ *
+ * @param <T> what the action is about
+ */
+@FunctionalInterface
+public interface Action<T> {
+
+    /**
+     * Runs the action.
+     *
+     * @param key is the same at all replicas and in each repetition; use it as the primary key of an outbox table. It
+     *     begins with the name of the object, so add the name of the space if several spaces use that name
+     * @throws Exception if the action has failed; that is logged, and the next {@code upkeep} tries again
+     */
+    void run(String key, T subject) throws Exception;
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.events;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+
+/**
+ * How far the time of an event may be from the clock of the replica that gets it. Give all replicas the same lateness.
+ *
+ * @param late how old an event may be, including the time for which your consumers can be down
+ * @param ahead how far in the future an event may be; the clocks of the replicas must not differ by more either
+ */
+public record Lateness(Duration late, Duration ahead) {
+
+    /* Longer durations are cut to this one, so that no computation with times overflows. */
+    private static final Duration LONGEST = Duration.ofDays(1_000_000);
+
+    /**
+     * Checks the durations.
+     *
+     * @throws IllegalArgumentException if one is negative
+     */
+    public Lateness {
+        late = checked(late, "late");
+        ahead = checked(ahead, "ahead");
+    }
+
+    /** {@return a lateness that also lets events be one minute ahead} */
+    public static Lateness of(Duration late) {
+        return new Lateness(late, Duration.ofMinutes(1));
+    }
+
+    /** Returns the answer to an event that is not known yet. */
+    Arrival of(Instant time, Instant now) {
+        if (time.isBefore(now.minus(late))) {
+            return Arrival.TOO_LATE;
+        }
+        return time.isAfter(now.plus(ahead)) ? Arrival.TOO_FAR_AHEAD : Arrival.NEW;
+    }
+
+    /** Returns the time before which no replica accepts events any more, even if its clock is behind. */
+    Instant closedBefore(Instant now) {
+        return now.minus(late).minus(ahead);
+    }
+
+    static Duration checked(Duration duration, String name) {
+        if (Objects.requireNonNull(duration, name).isNegative()) {
+            throw new IllegalArgumentException(name + " must not be negative: " + duration);
+        }
+        return duration.compareTo(LONGEST) > 0 ? LONGEST : duration;
+    }
+}

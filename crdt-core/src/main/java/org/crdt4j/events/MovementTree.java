@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.events;
+
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable AVL tree of movements in the order of their times; null is the empty tree. Each subtree knows for which
+ * initial stocks all of its decisions are right. So a late event costs only the decisions that it changes.
+ */
+final class MovementTree {
+
+    /* This is beyond every stock, and sums with it do not overflow. */
+    private static final long UNBOUNDED = Long.MAX_VALUE / 2;
+
+    private final @Nullable MovementTree left;
+    private final Movement movement;
+    private final @Nullable MovementTree right;
+    private final int height;
+    private final long sum;
+    /* With less initial stock a served order lacks units, and with more an unserved one could have them. */
+    private final long least;
+    private final long most;
+    private final boolean hasUnserved;
+
+    private MovementTree(@Nullable MovementTree left, Movement movement, @Nullable MovementTree right) {
+        this.left = left;
+        this.movement = movement;
+        this.right = right;
+        height = 1 + Math.max(height(left), height(right));
+        long after = sum(left) + movement.effect();
+        sum = after + sum(right);
+        long low = left == null ? -UNBOUNDED : left.least;
+        long high = left == null ? UNBOUNDED : left.most;
+        long needed = -movement.booking().units() - sum(left);
+        if (isUnserved(movement)) {
+            high = Math.min(high, needed - 1);
+        } else if (movement.kind() == Movement.Kind.ORDER) {
+            low = Math.max(low, needed);
+        }
+        least = right == null ? low : Math.max(low, right.least - after);
+        most = right == null ? high : Math.min(high, right.most - after);
+        hasUnserved =
+                isUnserved(movement) || (left != null && left.hasUnserved) || (right != null && right.hasUnserved);
+    }
+
+    private static boolean isUnserved(Movement movement) {
+        return movement.kind() == Movement.Kind.ORDER && !movement.isApplied();
+    }
+
+    private static int height(@Nullable MovementTree tree) {
+        return tree == null ? 0 : tree.height;
+    }
+
+    static long sum(@Nullable MovementTree tree) {
+        return tree == null ? 0 : tree.sum;
+    }
+
+    /** Returns the earliest order whose decision does not fit an initial stock, or null. */
+    static @Nullable Movement firstWrong(@Nullable MovementTree tree, long stock) {
+        if (tree == null || (tree.least <= stock && stock <= tree.most)) {
+            return null;
+        }
+        Movement earlier = firstWrong(tree.left, stock);
+        if (earlier != null) {
+            return earlier;
+        }
+        Movement own = tree.movement;
+        long before = stock + sum(tree.left);
+        boolean isWrong = own.kind() == Movement.Kind.ORDER
+                && own.isApplied() != (before + own.booking().units() >= 0);
+        return isWrong ? own : firstWrong(tree.right, before + own.effect());
+    }
+
+    /** Visits the movements, or only the unserved orders, until the visitor returns false. Returns whether it never did. */
+    static boolean visit(@Nullable MovementTree tree, boolean onlyUnserved, Predicate<Movement> visitor) {
+        if (tree == null || (onlyUnserved && !tree.hasUnserved)) {
+            return true;
+        }
+        return visit(tree.left, onlyUnserved, visitor)
+                && ((onlyUnserved && !isUnserved(tree.movement)) || visitor.test(tree.movement))
+                && visit(tree.right, onlyUnserved, visitor);
+    }
+
+    static @Nullable Movement find(@Nullable MovementTree tree, Movement place) {
+        if (tree == null) {
+            return null;
+        }
+        int order = place.comparePlace(tree.movement);
+        return order == 0 ? tree.movement : find(order < 0 ? tree.left : tree.right, place);
+    }
+
+    Movement first() {
+        return left == null ? movement : left.first();
+    }
+
+    /** Adds a movement, or replaces the one at its place. */
+    static MovementTree with(@Nullable MovementTree tree, Movement added) {
+        if (tree == null) {
+            return new MovementTree(null, added, null);
+        }
+        int order = added.comparePlace(tree.movement);
+        return balanced(
+                order < 0 ? with(tree.left, added) : tree.left,
+                order == 0 ? added : tree.movement,
+                order > 0 ? with(tree.right, added) : tree.right);
+    }
+
+    static @Nullable MovementTree without(@Nullable MovementTree tree, Movement place) {
+        if (tree == null) {
+            return null;
+        }
+        int order = place.comparePlace(tree.movement);
+        if (order != 0) {
+            return balanced(
+                    order < 0 ? without(tree.left, place) : tree.left,
+                    tree.movement,
+                    order > 0 ? without(tree.right, place) : tree.right);
+        }
+        if (tree.right == null) {
+            return tree.left;
+        }
+        Movement next = tree.right.first();
+        return balanced(tree.left, next, without(tree.right, next));
+    }
+
+    private static MovementTree balanced(@Nullable MovementTree left, Movement middle, @Nullable MovementTree right) {
+        if (left != null && left.height > height(right) + 1) {
+            MovementTree inner = left.right;
+            return inner == null || inner.height <= height(left.left)
+                    ? new MovementTree(left.left, left.movement, new MovementTree(inner, middle, right))
+                    : new MovementTree(
+                            new MovementTree(left.left, left.movement, inner.left),
+                            inner.movement,
+                            new MovementTree(inner.right, middle, right));
+        }
+        if (right != null && right.height > height(left) + 1) {
+            MovementTree inner = right.left;
+            return inner == null || inner.height <= height(right.right)
+                    ? new MovementTree(new MovementTree(left, middle, inner), right.movement, right.right)
+                    : new MovementTree(
+                            new MovementTree(left, middle, inner.left),
+                            inner.movement,
+                            new MovementTree(inner.right, right.movement, right.right));
+        }
+        return new MovementTree(left, middle, right);
+    }
+}

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.events;
+
+import static org.crdt4j.events.Replicas.DAY;
+import static org.crdt4j.events.Replicas.HOUR;
+import static org.crdt4j.events.Replicas.LATENESS;
+import static org.crdt4j.events.Replicas.START;
+import static org.crdt4j.events.Replicas.storedKeys;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
+import org.junit.jupiter.api.Test;
+
+final class CasesTest {
+    private final Replicas world = new Replicas();
+    private final Cases<Integer> cases = at(world.a);
+    private final List<String> acted = new ArrayList<>();
+    private final Action<Object> outbox = (key, subject) -> acted.add(key);
+
+    private static Cases<Integer> at(ReplicaObjects objects) {
+        return Cases.of(objects, "pay", LATENESS, DAY);
+    }
+
+    private void decide(String id) {
+        cases.confirm(id, "bank", world.now);
+        cases.open(id, 5, Set.of("bank"), world.now);
+    }
+
+    /** The replicas do their upkeep at the same moment, so none hears of another's until all are done. */
+    private void round(Duration pause, Replica... running) {
+        world.sync();
+        world.pass(pause);
+        for (Replica replica : running) {
+            at(replica).upkeep(outbox);
+        }
+    }
+
+    @Test
+    void calmCluster_actsOnce_whateverThePeriod() {
+        round(HOUR, world.a, world.b, world.c);
+        List<String> expected = new ArrayList<>();
+        for (int id = 0; id < 12; id++) {
+            decide("p" + id);
+            expected.add("pay/p" + id + "/confirmed");
+            round(Duration.ofSeconds(1L << id), world.a, world.b, world.c);
+        }
+        assertEquals(expected, acted);
+        world.sync();
+        var version = world.b.version();
+        round(HOUR, world.a, world.b, world.c);
+        world.sync();
+        assertEquals(version, world.b.version());
+    }
+
+    @Test
+    void actionOfADeadReplica_isTakenOverByOne() {
+        cases.upkeep(outbox);
+        decide("a/b");
+        for (int step = 0; step < 30; step++) {
+            round(Duration.ofSeconds(10), world.b, world.c);
+            assertEquals(step < 6 ? List.of() : List.of("pay/a%2Fb/confirmed"), acted);
+        }
+    }
+
+    @Test
+    void replicaWhoseActionsAlwaysFail_isReplaced() {
+        decide("p");
+        for (int step = 0; step < 3; step++) {
+            cases.upkeep((key, payment) -> {
+                throw new IllegalStateException("no database");
+            });
+            round(Duration.ofMinutes(1), world.b);
+        }
+        assertEquals(List.of("pay/p/confirmed"), acted);
+    }
+
+    @Test
+    void failingAction_holdsUpNoOther_andIsNeverDropped() {
+        decide("bad");
+        decide("good");
+        cases.open("pending", 1, Set.of("bank", "fraud"), START);
+        cases.confirm("pending", "fraud", START);
+        cases.confirm("unknown", "bank", START);
+        for (int year = 0; year < 2; year++) {
+            cases.upkeep((key, payment) -> {
+                assertEquals("good", payment.id());
+                world.a.counter("shipped").increment(); // this would be refused under the lock
+            });
+            world.pass(Duration.ofDays(365));
+        }
+        assertEquals(1, world.a.counter("shipped").value());
+        assertEquals(1, cases.dueActions());
+        assertEquals(
+                List.of(new Cases.Case<>("pending", 1, START, Cases.Status.PENDING, Set.of("bank"), Set.of())),
+                cases.overdue(DAY));
+        assertEquals(Set.of("", "bad", "pending"), storedKeys(world.a, "pay"));
+        assertEquals(Arrival.TOO_LATE, cases.open("good", 5, Set.of("bank"), START));
+        cases.upkeep(outbox);
+        assertEquals(List.of("pay/bad/confirmed"), acted);
+    }
+
+    @Test
+    void rejectionDuringTheAction_getsAnActionOfItsOwn() {
+        decide("p");
+        cases.upkeep((key, payment) -> {
+            acted.add(key);
+            cases.reject("p", "fraud", START);
+        });
+        cases.upkeep(outbox);
+        cases.upkeep(outbox);
+        assertEquals(List.of("pay/p/confirmed", "pay/p/rejected"), acted);
+    }
+
+    @Test
+    void interruptedAction_endsTheUpkeep() {
+        decide("p");
+        decide("q");
+        cases.upkeep((key, payment) -> {
+            acted.add(key);
+            throw new InterruptedException();
+        });
+        assertTrue(Thread.interrupted());
+        assertEquals(1, acted.size());
+        assertEquals(2, cases.dueActions());
+    }
+
+    @Test
+    void upkeepInATransaction_runsNoAction() {
+        cases.upkeep(outbox);
+        decide("p");
+        assertThrows(IllegalStateException.class, () -> world.a.update(tx -> at(tx).upkeep(outbox)));
+        assertThrows(IllegalStateException.class, () -> world.a.update(tx -> cases.upkeep(outbox)));
+        assertEquals(List.of(), acted);
+    }
+}
