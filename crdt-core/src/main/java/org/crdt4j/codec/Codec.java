@@ -314,7 +314,8 @@ public final class Codec {
      * nothing. It does not check the times of writes, as {@link #decode(CrdtType, byte[], HybridTimestamp)} does.
      *
      * @return whether the bytes had anything that the object lacked
-     * @throws org.crdt4j.error.DuplicateReplicaException as {@link Mergeable#merge} does
+     * @throws org.crdt4j.error.DuplicateReplicaException as {@link Mergeable#merge} does, but only for a whole copy whose changes all
+     *     have the named identity of the object. Bytes with a second writer are not checked, and deltas usually are not
      */
     public boolean mergeInto(Mergeable<?> object, byte[] saved) {
         Crdt<?, ?> target = Copies.self(object);

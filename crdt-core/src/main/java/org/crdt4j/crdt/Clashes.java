@@ -4,7 +4,10 @@ package org.crdt4j.crdt;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotContents;
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.DuplicateReplicaException;
@@ -39,10 +42,26 @@ public final class Clashes {
         CausalContext there = state.context();
         boolean isWriterHere = mine != null || here.originCount() == 1;
         boolean isWriterThere = theirs == null ? there.originCount() == 1 : theirs.equals(named);
-        /* A delta usually lacks the first event, and must not take time for the whole object. */
-        if (isWriterHere && isWriterThere && here.covers(named, 1) && there.covers(named, 1)) {
+        if (!isWriterHere || !isWriterThere || !here.covers(named, 1) || !there.covers(named, 1)) {
+            return;
+        }
+        /* The check takes time for the whole object, which a delta must not. A delta has the first event too if it removes that change. */
+        boolean isDelta = theirs == null && skipsKnownEvent(there, here, named);
+        if (!isDelta && hasKnownDot(state.store(), here)) {
             check(target.state(), state);
         }
+    }
+
+    private static boolean skipsKnownEvent(CausalContext arriving, DotCover known, ReplicaId writer) {
+        long beforeGap = arriving.contiguous(writer);
+        return beforeGap < arriving.max(writer) && known.covers(writer, beforeGap + 1);
+    }
+
+    private static boolean hasKnownDot(DotStore<?> arriving, DotCover known) {
+        boolean[] isFound = {false};
+        arriving.forEachDot((DotConsumer.OfRuns) (origin, first, last) ->
+                isFound[0] = isFound[0] || known.covers(origin, first) || known.alikeUntil(origin, first, last) < last);
+        return isFound[0];
     }
 
     /** Refuses two states of one type in which a dot has different contents. */
@@ -56,7 +75,9 @@ public final class Clashes {
                     "both objects have made change " + clash.counter() + " under the identity " + clash.replica()
                             + ", with different contents, so a merge would lose changes. Nothing was changed."
                             + " To combine these two, copy the values of one with methods such as add and put."
-                            + " To prevent this, keep new objects with codec.column(type, place), and duplicate a row only with Column.copy");
+                            + " To prevent this, keep new objects with codec.column(type, place), and duplicate a row only with Column.copy."
+                            + " If no identity was used twice, one program reads the value differently, for example because its enum"
+                            + " has lost a constant or its constructor changes the value");
         }
     }
 }
