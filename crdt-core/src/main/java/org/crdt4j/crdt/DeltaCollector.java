@@ -13,7 +13,7 @@ final class DeltaCollector<S extends DotStore<S>> {
 
     private @Nullable Causal<S> only;
     private @Nullable Joined<S> several;
-    private @Nullable Throwable interruption;
+    private transient @Nullable Throwable interruption;
 
     void add(Causal<S> delta) {
         try {

@@ -141,7 +141,9 @@ public abstract class DotlessCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
 
         private @Nullable D first;
         private @Nullable Crdt<D, ?> joined;
-        private @Nullable Throwable interruption;
+
+        /* Gson inspects the classes of all fields that are not transient, and has no access to those of Throwable. */
+        private transient @Nullable Throwable interruption;
 
         void add(D delta) {
             try {
