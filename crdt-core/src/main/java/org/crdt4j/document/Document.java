@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -178,6 +179,11 @@ public final class Document
         return policy.type().cast(new OutermostRecord(this, policy).read().orThrow());
     }
 
+    /** Like {@link #read(Class)}, but empty if this document has no field, or if a deletion has left only a part of the record. */
+    public <R extends Record> Optional<R> find(Class<R> type) {
+        return findAny(type);
+    }
+
     /** Like {@link #read(Class)}, for a record or a Kotlin data class. */
     @InternalApi
     public <T> T readAny(Class<T> type) {
@@ -218,6 +224,28 @@ public final class Document
 
     private boolean lacksRecord(Policy<?> policy) {
         return isVacant() || new OutermostRecord(this, policy).isRemoved();
+    }
+
+    /**
+     * Returns the nested records and the items that reading leaves out, and the fields that a changed class does not read. Takes time for the
+     * whole record.
+     *
+     * @param type the record or Kotlin data class of this document
+     * @return the reason for each part, by the path of its field; the wording of a reason may change
+     */
+    public Map<Path, String> hiddenParts(Class<?> type) {
+        return describeHiddenParts(Policy.ofAny(type));
+    }
+
+    /** Like {@link #hiddenParts(Class)}, for a record with a policy. */
+    @InternalApi
+    public Map<Path, String> describeHiddenParts(Policy<?> policy) {
+        Map<Path, String> reasons = new LinkedHashMap<>();
+        hiddenParts(policy)
+                .forEach((path, refusal) -> reasons.put(
+                        path,
+                        refusal.getMessage() + (refusal.getCause() == null ? "" : " (" + refusal.getCause() + ")")));
+        return Collections.unmodifiableMap(reasons);
     }
 
     /** Returns the nested records and the items that reading leaves out, each with its reason. A cause is what a constructor has thrown. */

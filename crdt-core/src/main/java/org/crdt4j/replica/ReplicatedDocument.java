@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -112,12 +110,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
 
     /** Like {@link #hiddenParts(Class)}, for a record with a policy. */
     public Map<Path, String> hiddenParts(Policy<?> policy) {
-        Map<Path, String> reasons = new LinkedHashMap<>();
-        object.read(document -> document.hiddenParts(policy))
-                .forEach((path, refusal) -> reasons.put(
-                        path,
-                        refusal.getMessage() + (refusal.getCause() == null ? "" : " (" + refusal.getCause() + ")")));
-        return Collections.unmodifiableMap(reasons);
+        return object.read(document -> document.describeHiddenParts(policy));
     }
 
     /**

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -24,6 +25,8 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.Path;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.InsufficientRightsException;
@@ -242,5 +245,27 @@ class ColumnTest {
         var column = codec.column(GrowOnlySet.<Price>type(), "eu");
         assertEquals(golden, HexFormat.of().formatHex(column.copy(codec.save(prices))));
         assertEquals(prices, column.read(HexFormat.of().parseHex(golden)));
+    }
+
+    @Test
+    void recordOfARow_isFoundUnlessItWasDeleted() {
+        record Member(String name, String club) {
+            Member {
+                Objects.requireNonNull(name);
+            }
+        }
+        record Renamed(String name, String team) {}
+        var here = Codec.standard().column(Document.type(), "eu");
+        var there = Codec.standard().column(Document.type(), "us");
+        byte[] row = here.update(null, it -> it.write(new Member("Ann", "chess")));
+        byte[] edited = there.update(row, it -> it.write(new Member("Ann", "rowing")));
+        byte[] deleted = here.merge(here.update(row, Document::clear), edited);
+
+        assertEquals(Optional.empty(), here.read(null).find(Member.class));
+        assertEquals(Optional.of(new Member("Ann", "rowing")), here.read(edited).find(Member.class));
+        assertEquals(Optional.empty(), here.read(deleted).find(Member.class));
+        assertEquals(
+                Set.of(Path.of(Kind.REGISTER, "club")),
+                here.read(row).hiddenParts(Renamed.class).keySet());
     }
 }
