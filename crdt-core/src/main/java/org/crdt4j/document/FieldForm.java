@@ -223,6 +223,33 @@ final class FieldForm {
         };
     }
 
+    /** Returns whether a field of this kind, which may belong to another component, can be read as a value of this form. */
+    boolean findsValueIn(Document document, Field field) {
+        if (compound == null
+                && document.field(field).filter(this::hasOtherClass).isPresent()) {
+            return false;
+        }
+        try {
+            return read(List.of(document), List.of(field.name()), 1).orNull() != null;
+        } catch (IncompatibleTypeException | ArithmeticException unfit) {
+            return false;
+        }
+    }
+
+    private boolean hasOtherClass(Object live) {
+        return switch (kind) {
+            case REGISTER ->
+                ((LastWriterWinsRegister<?>) live)
+                        .value()
+                        .filter(value -> !isNull(value) && form.refuses(value))
+                        .isPresent();
+            case MULTI_VALUE, SET, LIST, MOVABLE_LIST ->
+                form.refusesAny((Collection<?>) ((CausalCrdt<?, ?>) live).value());
+            case COUNTER -> form.refuses(((ResettableCounter) live).bigValue());
+            case TEXT, RICH_TEXT, FLAG, DOCUMENT -> false;
+        };
+    }
+
     /** Returns the size of a value for {@link KeptReads#count}. A nested document counts its own. */
     long valuesIn(@Nullable Object value) {
         return kind == Kind.DOCUMENT ? 1 : KeptReads.valuesIn(value);

@@ -4,7 +4,6 @@ package org.crdt4j.document;
 import java.util.List;
 import java.util.Optional;
 import org.crdt4j.crdt.PrintableText;
-import org.crdt4j.error.IncompatibleTypeException;
 
 /** Finds the content that a class does not read because it was changed without a declaration, and logs it once for each component. */
 final class UnreadFields {
@@ -23,7 +22,8 @@ final class UnreadFields {
             return otherKind(owners.get(0).advice(), owners.get(0).field(), field);
         }
         String reason = "is absent in a document whose field '" + PrintableText.escape(field.name())
-                + "' belongs to no component. If it was renamed, declare that in a ClassHistory after inDocuments()";
+                + "' belongs to no component. If it was renamed, declare that in a ClassHistory after inDocuments()."
+                + " If a newer version has added that field, ignore this";
         return policy.components().stream()
                 .filter(any -> mayHaveBeen(any, document, field))
                 .findFirst()
@@ -58,21 +58,12 @@ final class UnreadFields {
     }
 
     private static boolean mayHaveBeen(Component component, Document document, Field field) {
-        try {
-            return component.field().kind() == field.kind()
-                    && !component.isDeclaredAsAdded()
-                    && !document.lacksDot()
-                    && !document.showsDeletion()
-                    && !component.field().isIn(List.of(document), component.storedNames())
-                    && (field.kind() == Kind.DOCUMENT
-                            || component
-                                            .field()
-                                            .read(List.of(document), List.of(field.name()), 1)
-                                            .orNull()
-                                    != null);
-        } catch (IncompatibleTypeException | ArithmeticException otherClass) {
-            return false;
-        }
+        return component.field().kind() == field.kind()
+                && !component.isDeclaredAsAdded()
+                && !document.lacksDot()
+                && !document.showsDeletion()
+                && !component.field().isIn(List.of(document), component.storedNames())
+                && (field.kind() == Kind.DOCUMENT || component.field().findsValueIn(document, field));
     }
 
     private static Optional<String> otherKind(Advice advice, FieldForm form, Field field) {

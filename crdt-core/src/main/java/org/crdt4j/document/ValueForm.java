@@ -55,6 +55,9 @@ record ValueForm(
         CollectionConverter collections,
         @Nullable String component) {
 
+    private static final Map<Class<?>, Integer> BITS =
+            Map.of(Byte.class, Byte.SIZE, Short.class, Short.SIZE, Integer.class, Integer.SIZE, Long.class, Long.SIZE);
+
     static ValueForm of(Type declared, DeclaredChanges changes) {
         return of(declared, changes, null);
     }
@@ -238,6 +241,27 @@ record ValueForm(
         boolean isWhole = shown.size() == parts.size()
                 || parts.stream().allMatch(part -> element.shown(part, where).isPresent());
         return isWhole ? Optional.of(shown) : Optional.empty();
+    }
+
+    /**
+     * Returns whether {@link #shown} would throw because of the class or the size of a value, without the cost of that exception. It does
+     * not look into maps and unknown values.
+     */
+    boolean refuses(Object stored) {
+        Object value = stored instanceof UnknownValue ? null : converted(stored).orElse(null);
+        if (value == null || value instanceof InvalidValue || (constants != null && value instanceof String)) {
+            return false;
+        }
+        if (isInteger(type) && isInteger(value.getClass())) {
+            return FieldForm.big(value).bitLength() >= BITS.getOrDefault(type, Integer.MAX_VALUE);
+        }
+        return type.isInstance(value)
+                ? element != null && element.refusesAny((Collection<?>) value)
+                : !type.isInstance(collections.convert(value));
+    }
+
+    boolean refusesAny(Collection<?> stored) {
+        return stored.stream().anyMatch(part -> part == null || refuses(part));
     }
 
     /** Returns whether reading may copy a collection into a specific class, such as {@code ArrayList}. */

@@ -3,12 +3,15 @@ package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.junit.jupiter.api.Test;
@@ -107,5 +110,42 @@ final class UnreadFieldsTest extends TwoWriters {
         oslo.document("tool").write(new Tool(1, "Acme"));
 
         assertReported(oslo.document("tool"), Changed.class, 0);
+    }
+
+    @Test
+    void checkWithoutAnException_agreesWithReading() {
+        record Classes(
+                String text,
+                byte small,
+                int number,
+                long large,
+                Kind constant,
+                Instant time,
+                List<Integer> sizes,
+                Set<Kind> kinds,
+                TreeSet<String> sorted,
+                Map<String, String> notes) {}
+        List<Object> values = List.of(
+                "SET",
+                "other",
+                127,
+                128,
+                -128,
+                -129,
+                1L << 31,
+                true,
+                Instant.EPOCH,
+                List.of(),
+                List.of(1L),
+                List.of("a"),
+                Set.of("SET"),
+                Set.of(1),
+                Map.of("a", "b"));
+        for (var component : Classes.class.getRecordComponents()) {
+            ValueForm form = ValueForm.of(component.getGenericType(), DeclaredChanges.NONE);
+            for (Object value : values) {
+                assertEquals(!form.fitsAll(List.of(value)), form.refuses(value), value + " as " + component);
+            }
+        }
     }
 }
