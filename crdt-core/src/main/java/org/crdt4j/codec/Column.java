@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * var carts = codec.column(AddWinsSet.<String>type(), "eu-database");
  * byte[] next = carts.update(row, cart -> cart.add("tea"));
- * byte[] both = carts.merge(next, guestsRow);
+ * byte[] both = carts.merge(next, sameCartInUs); // the row of the other region
  * Set<String> items = carts.read(both).value();
  * }</pre>
  *
  * <p>The bytes of a row hold a random identity for this object at this <b>place</b>, which is the database or job that writes. So a row does
- * not grow with each request, and different rows can be merged. Bytes from another place get a new identity here. <b>A merge can lose
+ * not grow with each request, and it can be merged with the rows of other places. Bytes from another place get a new identity here. <b>A merge can lose
  * changes unless these conditions hold:</b>
  *
  * <ul>
  *   <li>A row has one writer at a time, and the result of {@link #update} or {@link #merge} replaces that row or is discarded. A second row
  *       at the same place is made with {@link #copy}.
  *   <li>Bytes and deltas are passed on only after their commit.
- *   <li>Each place has its own name, and gets a new one after a backup is restored.
+ *   <li>Each place has its own name, and gets a new one after a backup is restored or a failover has lost commits.
  * </ul>
  *
  * <p>Each method takes null for a row that is still empty, and also takes the bytes of {@link Codec#save}. {@link Codec#load} and {@link
@@ -50,6 +50,7 @@ public final class Column<T extends Crdt<?, ?>> {
 
     private final Codec codec;
     private final CrdtType<T, ?, ?> type;
+    private final String placeName;
     private final long place;
 
     Column(Codec codec, CrdtType<T, ?, ?> type, String place) {
@@ -58,6 +59,7 @@ public final class Column<T extends Crdt<?, ?>> {
         }
         this.codec = codec;
         this.type = Objects.requireNonNull(type, "type");
+        this.placeName = place;
         this.place = Row.hashOfPlace(place);
     }
 
@@ -91,6 +93,12 @@ public final class Column<T extends Crdt<?, ?>> {
     /**
      * Adds the changes of other bytes to a row, and returns the bytes that replace that row.
      *
+     * <p>Removals are changes too, so merge only copies of the same object. To move the content of another object here, such as a guest's
+     * cart, add its values with {@link #update}.
+     *
+     * <p>If the other bytes have changes that this row has made and no longer has, the log warns once for each place and type. The merge
+     * brings them back, unless the row has used their numbers again.
+     *
      * @param row the row that is being written, which keeps its identity
      * @param other another row of any place, or the bytes of {@link Codec#save}, {@link Codec#saveSince} or an encoded delta
      * @throws org.crdt4j.error.DuplicateReplicaException if the two are found to have different changes under one identity; {@link
@@ -105,11 +113,17 @@ public final class Column<T extends Crdt<?, ?>> {
         if (mine.mayClashWith(theirs)) {
             Clashes.check(object.state(), arriving);
         }
+        Row.Writer writer = mine.writerAt(place);
+        if (writer != null
+                && !writer.equals(theirs.writer())
+                && LostCommits.areIn(arriving, object, writer.identity())) {
+            LostCommits.warnOnce(placeName, type.name());
+        }
         Copies.join(object, arriving);
         return codec.encodeRow(
                 type,
                 object.state(),
-                mine.writerAt(place),
+                writer,
                 mine.isFromSave() || theirs.isFromSave(),
                 mine.classes().with(theirs.classes()));
     }

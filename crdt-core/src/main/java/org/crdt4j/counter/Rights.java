@@ -319,6 +319,18 @@ public final class Rights implements Delta<Rights>, RunningTotals<Rights>, Seria
         return raised;
     }
 
+    /* A reclaim is stored as a grant of the replica that is gone, but another replica has made it. */
+    @InternalApi
+    @Override
+    public boolean hasChangeBy(ReplicaId author, Rights state) {
+        ReplicaId estate = Reclaims.estateOf(author);
+        boolean[] isFound = {usedBy(author) > state.usedBy(author)};
+        given.forEach((grant, amount) -> isFound[0] |= grant.from().equals(author)
+                && !grant.to().equals(estate)
+                && amount > state.givenBy(author, grant.to()));
+        return isFound[0];
+    }
+
     /** Returns the join; this object if the other delta adds nothing. */
     @Override
     public Rights join(Rights other) {

@@ -22,6 +22,11 @@ public interface RunningTotals<S> extends Reissuable<S> {
     /** Returns the replicas that have counted more here than in a state. A delta speaks for these. */
     Set<ReplicaId> raisedBeyond(S state);
 
+    /** Returns whether a replica has itself made a change that is here and not in a state. */
+    default boolean hasChangeBy(ReplicaId author, S state) {
+        return raisedBeyond(state).contains(author);
+    }
+
     /** Returns a state with the same value, in which what a replica has counted since an earlier state has another identity. */
     S renamed(S before, ReplicaId old, ReplicaId next);
 

@@ -86,7 +86,8 @@ public final class Copies {
         return grew;
     }
 
-    private static CausalContext seenBy(Crdt<?, ?> causal) {
+    /** Returns the events that a {@link CausalCrdt} has seen. Unlike its state, this does not make the next change copy the store. */
+    public static CausalContext seenBy(Crdt<?, ?> causal) {
         return ((CausalCrdt<?, ?>) causal).replicaContext().context().snapshot();
     }
 

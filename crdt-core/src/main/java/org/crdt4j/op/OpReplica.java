@@ -23,6 +23,7 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.platform.Logger;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -39,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Every operation has to reach every replica eventually, by itself or in a {@linkplain #join snapshot}. {@link #missing} returns the
- * operations that pending ones wait for. To find other missing operations, compare {@link #delivered} with a peer's version.
+ * operations that pending ones wait for. To find other missing operations, compare {@link #delivered} with a peer's version. The log
+ * warns once when 2,000 operations wait. With a queue, acknowledge a message only after a snapshot with it is stored.
  *
  * <p>A replica that is created from a type has a codec. One that is created from an object has none: the application encodes its operations
  * and its state, and the methods that take or return bytes throw an {@link IllegalStateException}.
@@ -62,10 +64,13 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("serial") // its serial form takes its place
 public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> implements Serializable {
 
+    private static final int MANY_PENDING = 2_000;
+
     private final T object;
     private final CausalDelivery<O> delivery;
     private final List<Tagged<O>> unsent = new ArrayList<>();
     private final @Nullable OpEncoding<O, ?> encoding;
+    private boolean hasWarnedOfPending;
 
     /** Creates an empty replica with an identity of its own and the system clock, for values that need no registration. */
     public OpReplica(OpType<T, O, ?> type) {
@@ -335,9 +340,25 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> implements Serializab
         } catch (RuntimeException byObserver) {
             thrown[0] = firstOf(thrown[0], byObserver);
         }
+        warnOfManyPending();
         RuntimeException first = thrown[0];
         if (first != null) {
             throw first;
+        }
+    }
+
+    private void warnOfManyPending() {
+        if (!hasWarnedOfPending && pending() >= MANY_PENDING) {
+            hasWarnedOfPending = true;
+            Logger.named(OpReplica.class.getName())
+                    .log(
+                            Logger.Level.WARNING,
+                            pending() + " operations on the "
+                                    + object.getClass().getSimpleName() + " of replica " + replica()
+                                    + " have no effect yet, because they wait for earlier ones, which missing() names."
+                                    + " Unless these are still on their way, send them again or join the snapshot of a peer."
+                                    + " With a queue, subscribe before you join, and store a snapshot before you acknowledge."
+                                    + " This is logged once for each replica.");
         }
     }
 
