@@ -54,11 +54,11 @@ final class EmbeddingTest {
     @Test
     void rows_areChangedMergedAndRead() {
         byte[] row = null;
-        byte[] guestsRow = codec.column(AddWinsSet.type(), "eu-database").update(null, cart -> cart.add("milk"));
+        byte[] sameCartInUs = codec.column(AddWinsSet.type(), "us-database").update(null, cart -> cart.add("milk"));
         // snippet: embedding-column
         var carts = codec.column(AddWinsSet.<String>type(), "eu-database");
         byte[] next = carts.update(row, cart -> cart.add("tea")); // row may be null
-        byte[] both = carts.merge(next, guestsRow);
+        byte[] both = carts.merge(next, sameCartInUs); // the row of the other region
         Set<String> items = carts.read(both).value();
         // end
         assertEquals(Set.of("tea", "milk"), items);

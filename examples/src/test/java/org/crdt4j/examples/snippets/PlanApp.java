@@ -24,26 +24,30 @@ public class PlanApp {
             ReplicatedDocument document = house.document("plan");
             Device.trySync(house);
 
-            document.update(Plan.class, plan -> {
-                List<Task> tasks = new ArrayList<>(plan.tasks());
-                if (arguments[1].equals("add")) {
-                    tasks.add(new Task(UUID.randomUUID(), arguments[2], false));
-                } else if (!arguments[1].equals("show")) {
-                    int index = Integer.parseInt(arguments[2]) - 1;
-                    Task task = tasks.get(index);
-                    tasks.set(
-                            index,
-                            arguments[1].equals("tick")
-                                    ? new Task(task.id(), task.title(), true)
-                                    : new Task(task.id(), arguments[3], task.done()));
-                }
-                return new Plan(tasks);
-            });
+            if (!arguments[1].equals("show")) {
+                document.update(Plan.class, plan -> changed(plan, arguments));
+            }
 
             System.out.println(Device.trySync(house));
             for (Task task : document.read(Plan.class).tasks()) {
                 System.out.println((task.done() ? "[x] " : "[ ] ") + task.title());
             }
         }
+    }
+
+    private static Plan changed(Plan plan, String[] arguments) {
+        List<Task> tasks = new ArrayList<>(plan.tasks());
+        if (arguments[1].equals("add")) {
+            tasks.add(new Task(UUID.randomUUID(), arguments[2], false));
+        } else {
+            int index = Integer.parseInt(arguments[2]) - 1;
+            Task task = tasks.get(index);
+            tasks.set(
+                    index,
+                    arguments[1].equals("tick")
+                            ? new Task(task.id(), task.title(), true)
+                            : new Task(task.id(), arguments[3], task.done()));
+        }
+        return new Plan(tasks);
     }
 }

@@ -2,6 +2,7 @@
 package org.crdt4j.examples.snippets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -51,6 +52,17 @@ final class PlanTutorialTest {
                 Consumer<String[]> app = command.group(1).equals("PlanApp") ? PlanApp::main : PlanAppTwo::main;
                 assertEquals(shown, Printed.by(() -> app.accept(arguments)), command.group());
             }
+        }
+    }
+
+    @Test
+    void show_writesNothing(@TempDir Path data) throws Throwable {
+        System.setProperty("data", data.toString());
+        try (Spaces spaces = PlanServer.open();
+                SocketServer server = PlanServer.serve(spaces, 0)) {
+            System.setProperty("server", "ws://127.0.0.1:" + server.port() + "/spaces");
+            assertEquals(List.of("stored at the server"), Printed.by(() -> PlanApp.main(new String[] {"bob", "show"})));
+            assertFalse(spaces.space("house").document("plan").exists());
         }
     }
 }

@@ -163,7 +163,6 @@ final class TypesTest {
     }
 
     private static void showOperations() {
-        // snippet: operations
         var type = OpAddWinsSet.<String>type();
         var ann = new OpReplica<>(type);
         ann.update(cart -> cart.add("tea"));
@@ -177,7 +176,6 @@ final class TypesTest {
         ann = OpReplica.restore(type, snapshot); // after a crash
         ann.receiveEncoded(message); // the snapshot was older than this
         System.out.println(ann.object().size() + " " + bob.object().size()); // 2 2
-        // end
     }
 
     @Test
