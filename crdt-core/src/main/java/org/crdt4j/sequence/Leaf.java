@@ -14,6 +14,9 @@ final class Leaf {
     /* Only the holder of `key` may edit this leaf. The units are in a gap buffer. The numbers of all elements are between `least` and
      * `greatest`, so a search without an index can skip most leaves. */
 
+    /* A buffer of up to this many units is not worth shrinking. */
+    private static final int SMALL_BUFFER = 64;
+
     final Owner key;
     int id;
     final Content content;
@@ -233,6 +236,9 @@ final class Leaf {
             startLater(run, count);
         } else {
             cutOut(run, offset, count, after);
+        }
+        if (Content.length(units) > SMALL_BUFFER && shown < Content.length(units) / 4) {
+            trim();
         }
     }
 
