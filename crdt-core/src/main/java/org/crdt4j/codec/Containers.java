@@ -4,11 +4,15 @@ package org.crdt4j.codec;
 import static java.util.Map.entry;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.ConcurrentModificationException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.WireInput;
@@ -35,12 +39,22 @@ final class Containers {
 
     private Containers() {}
 
+    /* A collection is read only once, so that its size and its elements agree even if another thread changes it. */
+    private static Object[] elementsOf(Collection<?> collection) {
+        try {
+            return collection.toArray();
+        } catch (IndexOutOfBoundsException | NoSuchElementException resized) {
+            throw new ConcurrentModificationException("a collection was changed while it was being stored", resized);
+        }
+    }
+
     private static final class Lists implements ValueFormat<List<?>> {
 
         @Override
         public void write(List<?> list, ValueWriter out) {
-            out.writeSize(list.size());
-            for (Object element : list) {
+            Object[] elements = elementsOf(list);
+            out.writeSize(elements.length);
+            for (Object element : elements) {
                 out.writePart(element);
             }
         }
@@ -63,7 +77,7 @@ final class Containers {
 
         @Override
         public void write(Set<?> set, ValueWriter out) {
-            Object[] elements = set.toArray();
+            Object[] elements = elementsOf(set);
             out.writeSize(elements.length);
             int[] starts = new int[elements.length + 1];
             int[] ends = new int[elements.length];
@@ -72,7 +86,7 @@ final class Containers {
                 out.writeKeyPart(elements[index]);
                 ends[index] = out.bytes().size();
             }
-            Collisions.check(set);
+            Collisions.check(Arrays.asList(elements));
             out.sortEntries(starts, ends);
         }
 
@@ -102,7 +116,7 @@ final class Containers {
 
         @Override
         public void write(Map<?, ?> map, ValueWriter out) {
-            Object[] entries = map.entrySet().toArray();
+            Object[] entries = elementsOf(map.entrySet());
             out.writeSize(entries.length);
             int[] starts = new int[entries.length + 1];
             int[] ends = new int[entries.length];
@@ -112,8 +126,9 @@ final class Containers {
                 out.writeKeyPart(each.getKey());
                 ends[index] = out.bytes().size();
                 out.writePart(each.getValue());
+                entries[index] = each.getKey();
             }
-            Collisions.check(map.keySet());
+            Collisions.check(Arrays.asList(entries)); // the loop has left the keys there
             out.sortEntries(starts, ends);
         }
 
