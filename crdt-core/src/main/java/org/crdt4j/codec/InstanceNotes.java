@@ -25,6 +25,13 @@ class InstanceNotes<N> {
         byInstance.put(new Instance(instance, unused), note);
     }
 
+    final void copy(Object from, Object to) {
+        N note = of(from);
+        if (note != null) {
+            keep(to, note);
+        }
+    }
+
     final @Nullable N of(Object instance) {
         return byInstance.isEmpty() ? null : byInstance.get(new Probe(instance));
     }

@@ -8,31 +8,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.crdt4j.internal.NamedHistory;
-import org.crdt4j.internal.Registrations;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link NamedHistory} of the registered classes. Thread-safe. */
-final class NamedHistories implements Registrations {
+final class NamedHistories {
 
     private final Map<Class<?>, KnownClass> byClass;
-    private final Predicate<Class<?>> isRegistered;
+
     private final Map<Class<?>, Optional<NamedHistory>> found = new ConcurrentHashMap<>();
 
-    NamedHistories(Map<Class<?>, KnownClass> byClass, Predicate<Class<?>> isRegistered) {
+    NamedHistories(Map<Class<?>, KnownClass> byClass) {
         this.byClass = byClass;
-        this.isRegistered = isRegistered;
     }
 
-    @Override
-    public boolean isRegistered(Class<?> type) {
-        return isRegistered.test(type);
-    }
-
-    @Override
-    public @Nullable NamedHistory historyOf(Class<?> type) {
+    @Nullable
+    NamedHistory historyOf(Class<?> type) {
         KnownClass known = byClass.get(type);
         return known == null
                 ? null

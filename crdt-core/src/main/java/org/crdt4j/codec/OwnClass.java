@@ -2,6 +2,7 @@
 package org.crdt4j.codec;
 
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.internal.CollectionClasses;
 
@@ -64,6 +65,11 @@ record OwnClass(int id, Class<?> type, Function<Object, ?> writer, Function<Obje
             throw Refusals.changed(this, "became something else: the reader has given " + value);
         }
         return value;
+    }
+
+    /** Returns what the reader makes of a copy of the writer's result. */
+    Object copyOf(Object value, UnaryOperator<Object> copier) {
+        return instanceOf(copier.apply(writer.apply(value)));
     }
 
     /* The compiler gives the reader the class that the writer returns, such as ArrayList. That class is not known at run time. */

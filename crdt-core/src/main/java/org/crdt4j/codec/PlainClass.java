@@ -64,6 +64,10 @@ record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firs
                 objects.fieldNames().stream().map(firstNames::get).toList());
     }
 
+    static void copyNote(Object original, Object copy) {
+        COMPLETE.copy(original, copy);
+    }
+
     /** Returns whether a data class is a plain class by its registration, as it has been since 0.1.0. */
     static boolean takes(Class<?> dataClass, @Nullable ClassHistory history) {
         return Arrays.stream(dataClass.getDeclaredConstructors()).anyMatch(each -> each.getParameterCount() == 0)

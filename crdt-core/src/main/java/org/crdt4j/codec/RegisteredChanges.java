@@ -7,32 +7,36 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.Renames;
 import org.crdt4j.crdt.UnknownValue;
+import org.crdt4j.internal.NamedHistory;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.Registrations;
 import org.jspecify.annotations.Nullable;
 
 /** Tells documents what the histories of a codec's classes declare. */
-final class RegisteredChanges implements DeclaredChanges {
+final class RegisteredChanges implements DeclaredChanges, Registrations {
 
     private final Map<Class<?>, KnownClass> byClass;
     private final Remainders remainders;
-    private final Registrations registrations;
+    private final ValueClasses classes;
+    private final NamedHistories histories;
     private final ForeignReader foreign;
 
     /* found on first use, as the classes are registered after this is created */
     private volatile @Nullable Map<String, List<Class<?>>> byNewName;
     private volatile @Nullable Renames renames;
 
-    RegisteredChanges(Map<Class<?>, KnownClass> byClass, Remainders remainders, ForeignReader foreign) {
+    RegisteredChanges(Map<Class<?>, KnownClass> byClass, ValueClasses classes, ForeignReader foreign) {
         this.foreign = foreign;
         this.byClass = byClass;
-        this.remainders = remainders;
-        this.registrations = new NamedHistories(byClass, this::isRegistered);
+        this.classes = classes;
+        this.remainders = classes.remainders();
+        this.histories = new NamedHistories(byClass);
     }
 
     @Override
@@ -42,7 +46,24 @@ final class RegisteredChanges implements DeclaredChanges {
 
     @Override
     public Registrations registrations() {
-        return registrations;
+        return this;
+    }
+
+    @Override
+    public @Nullable NamedHistory historyOf(Class<?> type) {
+        return histories.historyOf(type);
+    }
+
+    @Override
+    public @Nullable Object copyByCustomCodec(Object value, UnaryOperator<Object> copier) {
+        return classes.findKnown(value) instanceof OwnClass own ? own.copyOf(value, copier) : null;
+    }
+
+    @Override
+    public void copyNotes(Object original, Object copy) {
+        remainders.copy(original, copy);
+        classes.otherForms().copy(original, copy);
+        PlainClass.copyNote(original, copy);
     }
 
     @Override

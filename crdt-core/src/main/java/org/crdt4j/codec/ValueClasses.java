@@ -128,7 +128,7 @@ final class ValueClasses {
 
     /** Returns declarations that also read the records which other versions have described. */
     DeclaredChanges declaredChanges(Limits limits, Map<Integer, List<ClassLayout>> described) {
-        return new RegisteredChanges(byClass, remainders, new ForeignReader(this, limits, described));
+        return new RegisteredChanges(byClass, this, new ForeignReader(this, limits, described));
     }
 
     boolean hasId(int id) {
@@ -208,7 +208,8 @@ final class ValueClasses {
         return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
     }
 
-    private @Nullable KnownClass findKnown(Object value) {
+    @Nullable
+    KnownClass findKnown(Object value) {
         KnownClass known = byClass.get(classOf(value));
         if (known == null && !own.isEmpty()) {
             for (OwnClass each : own) {

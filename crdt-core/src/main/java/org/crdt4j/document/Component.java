@@ -222,7 +222,7 @@ final class Component {
                             + " its type parameter: read the enclosing record");
         }
         if (whereAbsent != null) {
-            return new Read.Value(whereAbsent);
+            return new Read.Value(field.form().unshared(whereAbsent));
         }
         if (ignoresDefault) {
             advice.onIgnoredDefault(history.whereAbsent());
@@ -242,7 +242,9 @@ final class Component {
 
     /** Returns what a Java record without a history reads from an absent field. */
     Read withoutKotlinDefault(int depth) {
-        return isRequiredRecord() ? field.nested().absent(depth + 1) : new Read.Value(orElse);
+        return isRequiredRecord()
+                ? field.nested().absent(depth + 1)
+                : new Read.Value(orElse == null ? null : field.form().unshared(orElse));
     }
 
     boolean isRequiredRecord() {

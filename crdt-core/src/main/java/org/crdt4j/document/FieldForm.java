@@ -102,11 +102,14 @@ final class FieldForm {
 
     /** Returns whether a value that was read may have a mutable part which the document does not share. */
     boolean hasMutableValues() {
+        if (form.hasReadMutable().get()) {
+            return true;
+        }
         if (compound instanceof ListForm list) {
             return list.item().hasMutableValues();
         }
         if (compound instanceof FormerRegister former) {
-            return former.declared().hasMutableValues();
+            return former.declared().hasMutableValues() || former.register().hasMutableValues();
         }
         if (entries != null) {
             return entries.values().hasMutableValues();
@@ -196,7 +199,9 @@ final class FieldForm {
             return Read.None.ABSENT;
         }
         if (kind != Kind.DOCUMENT) {
-            return Read.of(fields.size() == 1 ? valueOf(fields.get(0), name) : new SplitField(this).read(fields, name));
+            Optional<Object> value =
+                    fields.size() == 1 ? valueOf(fields.get(0), name) : new SplitField(this).read(fields, name);
+            return value.isPresent() ? new Read.Value(form.unshared(value.get())) : Read.None.ABSENT;
         }
         List<Document> documents = fields.stream().map(Document.class::cast).toList();
         return entries != null
@@ -400,7 +405,10 @@ final class FieldForm {
                 replaced.add(stored);
             }
         }
-        for (Object stored : StoredParts.of(form, replaced, added)) {
+        List<Object> written = form.isConverted()
+                ? StoredParts.of(form, replaced, added)
+                : added.stream().map(form::storedElement).toList();
+        for (Object stored : written) {
             form.admit(place.document(), stored);
             plan.add(() -> place.add(stored));
         }

@@ -3,15 +3,12 @@ package org.crdt4j.document;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
+import org.crdt4j.internal.Mutability;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.PerClass;
@@ -20,32 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Tells whether the application can change an instance that was read. Such an instance must not be returned by a second read. */
 @SuppressWarnings("ReferenceEquality") // what a constructor has kept is the same object
 final class Immutability {
-
-    private static final Set<Class<?>> SIMPLE = Set.of(
-            String.class,
-            Boolean.class,
-            Character.class,
-            Byte.class,
-            Short.class,
-            Integer.class,
-            Long.class,
-            Float.class,
-            Double.class,
-            BigInteger.class,
-            BigDecimal.class,
-            UUID.class);
-
-    private static final List<String> READ_ONLY_COLLECTIONS = List.of(
-            "java.util.ImmutableCollections$",
-            "java.util.Collections$Unmodifiable",
-            "java.util.Collections$Empty",
-            "java.util.Collections$Singleton",
-            "org.crdt4j.internal.ReadOnly",
-            "kotlin.collections.Empty",
-            "kotlinx.collections.immutable.implementations.");
-
-    private static final List<String> IMMUTABLE_PACKAGES =
-            List.of("java.time.", "j$.time.", "kotlin.time.", "kotlin.uuid.", "kotlin.ranges.");
 
     private static final PerClass<Boolean> HAS_ONLY_FINAL_COMPONENTS = new PerClass<>() {
         @Override
@@ -83,14 +54,13 @@ final class Immutability {
 
     /* Whether a value is the given one, or is known to be immutable apart from the elements that it shares with that. */
     private static boolean isSafe(@Nullable Object value, @Nullable Object given) {
-        if (value == null || value == given || value instanceof Enum || SIMPLE.contains(value.getClass())) {
+        if (value == null || value == given || Mutability.of(value) == Mutability.IMMUTABLE) {
             return true;
         }
         if (value instanceof Optional<?> optional) {
             return isSafe(optional.orElse(null), given instanceof Optional<?> other ? other.orElse(null) : null);
         }
-        String name = value.getClass().getName();
-        if (READ_ONLY_COLLECTIONS.stream().anyMatch(name::startsWith)) {
+        if (Mutability.of(value).isReadOnlyContainer()) {
             return hasSafeElements(value, given);
         }
         if (RecordType.describes(value.getClass())) {
@@ -98,7 +68,7 @@ final class Immutability {
                     && RecordType.of(value.getClass()).parts().stream()
                             .allMatch(part -> isSafe(part.valueIn(value), null));
         }
-        return IMMUTABLE_PACKAGES.stream().anyMatch(name::startsWith);
+        return false;
     }
 
     private static boolean hasSafeElements(Object value, @Nullable Object given) {

@@ -8,24 +8,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.crdt4j.internal.Mutability;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.internal.ValueCopier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the data classes of a document that have a {@code var}. An update compares the record that was read with the one that the
- * application returns, so it would miss an assignment to the former. Values, which are stored whole, are not copied.
+ * Copies the mutable parts of a record that was read. An update compares that record with the one that the application returns, so it would miss
+ * a change of a part that both share. Unlike {@link ValueCopier}, this class skips the collections that are known to have no such part.
  */
 @SuppressWarnings("ReferenceEquality") // a part is copied only if one of its own parts is
 final class MutableRecords {
 
     private MutableRecords() {}
 
-    /** Returns an equal record that shares no {@code var} with one that a policy has read; the record itself if it has none. */
+    /** Returns an equal record that shares no mutable part with one that a policy has read; the record itself if it has none. */
     static Object copyOf(Policy<?> policy, Object record) {
-        if (!policy.hasMutableRecords()) {
-            return record;
-        }
+        return policy.hasMutableRecords() ? copyOfComponents(policy, record) : record;
+    }
+
+    private static Object copyOfComponents(Policy<?> policy, Object record) {
         RecordType description = RecordType.of(record.getClass());
         List<Component> components = policy.components();
         @Nullable Object[] values = new @Nullable Object[components.size()];
@@ -46,16 +49,25 @@ final class MutableRecords {
     }
 
     private static Object copyOf(FieldForm field, Object value) {
-        if (field.kind() != Kind.DOCUMENT || !field.hasMutableValues()) {
+        if (field.holdsRecord()
+                && field.compound() == null) { // a default may be mutable although no stored record has been
+            return value instanceof Optional<?> optional
+                    ? optional.map(record -> copyOfComponents(field.nested(), record))
+                    : copyOfComponents(field.nested(), value);
+        }
+        boolean isReadOnly =
+                field.kind() != Kind.REGISTER && Mutability.of(value).isReadOnlyContainer();
+        if (isReadOnly && !field.hasMutableValues()) {
             return value;
+        }
+        if (!isReadOnly || field.kind() != Kind.DOCUMENT) {
+            return ValueCopier.toRead(value, field.form().changes().registrations());
         }
         MapForm entries = field.entries();
         if (entries != null) {
             return copyOf(entries.values(), (Map<?, ?>) value);
         }
-        if (value instanceof Optional<?> optional) {
-            return optional.map(record -> copyOf(field.nested(), record));
-        }
+
         return field.compound() instanceof ListForm list
                 ? copyOfItems(list.item().nested(), (List<?>) value)
                 : copyOf(field.nested(), value);
@@ -76,7 +88,7 @@ final class MutableRecords {
         List<Object> copy = new ArrayList<>(items.size());
         boolean differs = false;
         for (Object item : items) {
-            Object copied = copyOf(policy, item);
+            Object copied = copyOfComponents(policy, item);
             differs |= copied != item;
             copy.add(copied);
         }

@@ -18,6 +18,7 @@ import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.internal.ValueCopier;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
@@ -337,18 +338,26 @@ public final class Place {
 
     /** Assigns a value to the register; among concurrent assignments the newest wins. */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> assign(Object value) {
-        Objects.requireNonNull(value, "value");
+        Object stored = unshared(value);
         List<Place> copies = copies();
         if (!copies.isEmpty()) {
             return document.inOneDelta(() -> {
-                copies.forEach(copy -> copy.assign(value));
+                copies.forEach(copy -> copy.assign(stored));
                 Copies.note(copies);
             });
         }
         return document.updateAt(
                 names,
                 Kind.REGISTER,
-                (LastWriterWinsRegister<Object> register) -> register.assign(value, timeAfter(register)));
+                (LastWriterWinsRegister<Object> register) -> register.assign(stored, timeAfter(register)));
+    }
+
+    /* The application may change its value and then write it in a record. What comes from a record is a copy already. */
+    private Object unshared(Object value) {
+        Objects.requireNonNull(value, "value");
+        return isNamed
+                ? ValueCopier.toStore(value, false, document.declaredChanges().registrations())
+                : value;
     }
 
     /* A clock that stands at the epoch, as in many tests, would give the time of initial values. */
@@ -361,9 +370,9 @@ public final class Place {
      * Assigns a value to the multi-value register, which replaces all values seen here; concurrent assignments are all kept.
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> assignMultiValue(Object value) {
-        Objects.requireNonNull(value, "value");
+        Object stored = unshared(value);
         return document.updateAt(
-                names, Kind.MULTI_VALUE, (MultiValueRegister<Object> register) -> register.assign(value));
+                names, Kind.MULTI_VALUE, (MultiValueRegister<Object> register) -> register.assign(stored));
     }
 
     /**

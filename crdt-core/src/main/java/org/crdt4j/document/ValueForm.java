@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -26,6 +27,7 @@ import org.crdt4j.internal.Conversions;
 import org.crdt4j.internal.ForeignValue;
 import org.crdt4j.internal.Shrinking;
 import org.crdt4j.internal.StorableTypes;
+import org.crdt4j.internal.ValueCopier;
 import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param conversion converts a value that is neither a list nor a set; null if it needs none
  * @param collections gives the collections in a value their declared classes
  * @param component names the component in a refusal; null if the value belongs to none
+ * @param hasReadMutable is set before a read first returns a copy. From then on, no result of this form is used for a second read
  */
 record ValueForm(
         Type declared,
@@ -53,7 +56,8 @@ record ValueForm(
         DeclaredChanges changes,
         @Nullable Conversion conversion,
         CollectionConverter collections,
-        @Nullable String component) {
+        @Nullable String component,
+        AtomicBoolean hasReadMutable) {
 
     private static final Map<Class<?>, Integer> BITS =
             Map.of(Byte.class, Byte.SIZE, Short.class, Short.SIZE, Integer.class, Integer.SIZE, Long.class, Long.SIZE);
@@ -76,7 +80,8 @@ record ValueForm(
                 changes,
                 isCollection ? null : Conversions.of(TypeArgument.plain(declared)),
                 CollectionConverter.of(TypeArgument.plain(declared)),
-                component);
+                component,
+                new AtomicBoolean());
     }
 
     /** Returns the form of a list of such values. */
@@ -90,7 +95,8 @@ record ValueForm(
                 changes,
                 null,
                 CollectionConverter.of(List.class),
-                component);
+                component,
+                hasReadMutable);
     }
 
     /** Returns why some values of the declared type cannot be stored, if there are such values. */
@@ -147,6 +153,26 @@ record ValueForm(
         return type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
     }
 
+    /** Returns a shown value, or a collection of them, in a form through which the application cannot change the document. */
+    Object unshared(Object shown) {
+        Object copy = ValueCopier.toRead(shown, changes.registrations());
+        @SuppressWarnings("ReferenceEquality") // an immutable value is not copied
+        boolean isMutable = copy != shown;
+        if (isMutable && !hasReadMutable.get()) {
+            hasReadMutable.set(true);
+        }
+        return copy;
+    }
+
+    /** Like {@link #stored}, for the element of a set, which has to be found again by its {@code equals}. */
+    Object storedElement(@Nullable Object value) {
+        Object stored = stored(value);
+        boolean isOnlyCopied =
+                value != null && conversion == null && element == null && stored.getClass() == value.getClass();
+        return isOnlyCopied ? ValueCopier.asKey(Objects.requireNonNull(value), stored) : stored;
+    }
+
+    /** Returns the stored form of a value, which later changes of that value do not reach. */
     Object stored(@Nullable Object value) {
         if (value == null) {
             throw new IllegalArgumentException("a list or a set in a record has a null: leave it out");
@@ -160,7 +186,8 @@ record ValueForm(
             return invalid.stored();
         }
         if (element == null) {
-            return conversion == null ? value : conversion.stored(value, changes.registrations());
+            Object converted = conversion == null ? value : conversion.stored(value, changes.registrations());
+            return ValueCopier.toStore(converted, !collections.isNeeded(), changes.registrations());
         }
         Collection<Object> stored = value instanceof Set ? new LinkedHashSet<>() : new ArrayList<>();
         ((Collection<?>) value).forEach(part -> stored.add(element.stored(part)));

@@ -15,6 +15,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.crdt4j.platform.PerClass;
 import org.crdt4j.platform.Reflection;
@@ -24,16 +27,20 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a value has changed. The {@code equals} of an application cannot decide that, since it may compare only an id.
  *
  * <p>Records and data classes are compared by component, collections and arrays by element, and other classes of the application by field.
- * The {@code equals} of such a class has to agree only if some of its fields are transient or cannot be read. The keys of a map are found by
+ * The {@code equals} of such a class has to agree only if some of its fields cannot be read, or are transient and differ. The keys of a map are found by
  * their {@code equals}. Thread-safe.
  */
 @SuppressWarnings("ReferenceEquality") // most unchanged values are the same object
 public final class Contents {
 
     /* Values that are nested deeper, such as those that contain themselves, count as different. */
-    private static final int MAX_DEPTH = 200;
+    static final int MAX_DEPTH = 200;
 
     private static final int HASHED_LEVELS = 4;
+
+    /* These mutable classes of the JDK have no equals. */
+    private static final Set<Class<?>> SHOWN_BY_TEXT =
+            Set.of(StringBuilder.class, AtomicBoolean.class, AtomicInteger.class, AtomicLong.class);
 
     /** The readers of the parts of a class, and whether these are all of its state. */
     private record Parts(List<Function<Object, @Nullable Object>> readers, boolean areAll, boolean isRecord) {}
@@ -43,6 +50,9 @@ public final class Contents {
     private static final PerClass<Parts> PARTS = new PerClass<>() {
         @Override
         protected Parts computeValue(Class<?> type) {
+            if (SHOWN_BY_TEXT.contains(type)) {
+                return new Parts(List.of(Object::toString), true, false);
+            }
             if (type.isArray() || Enum.class.isAssignableFrom(type) || Reflection.isOfPlatform(type)) {
                 return OPAQUE;
             }
@@ -145,7 +155,9 @@ public final class Contents {
                 return false;
             }
         }
-        return parts.areAll || one.equals(other);
+        return parts.areAll
+                || one.equals(other)
+                || InstanceFields.of(one.getClass()).shareUnstoredFields(one, other);
     }
 
     private static boolean isContainer(Object value) {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.internal;
 
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link Conversion} needs to know about the classes that are registered with a codec. Thread-safe. */
+/** What a {@link Conversion} and {@link ValueCopier} need to know about the classes that are registered with a codec. Thread-safe. */
 public interface Registrations {
 
     /** Returns whether the codec has a form for a class. */
@@ -13,4 +14,12 @@ public interface Registrations {
     default @Nullable NamedHistory historyOf(Class<?> type) {
         return null;
     }
+
+    /** Returns what the custom codec of a value reads from a copy of what it writes, or null if the value has no such codec. */
+    default @Nullable Object copyByCustomCodec(Object value, UnaryOperator<Object> copier) {
+        return null;
+    }
+
+    /** Gives a copy what the codec remembers about its original, such as the components of a later version. */
+    default void copyNotes(Object original, Object copy) {}
 }

@@ -1,0 +1,309 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.crdt4j.codec.ClassHistory;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.document.Document;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeById;
+import org.crdt4j.document.MergeByKey;
+import org.crdt4j.document.Policy;
+import org.crdt4j.error.LimitExceededException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A write of a record stores what the record holds at that moment, whatever the application has changed in place. */
+@SuppressWarnings({"ArrayRecordComponent", "JavaUtilDate", "NonApiType"})
+final class MutableComponentsTest {
+
+    static final class Bean {
+        int count;
+        transient Object cache = new Object();
+    }
+
+    static final class Tally {
+        final int[] count;
+
+        Tally(int[] count) {
+            this.count = count;
+        }
+    }
+
+    record Any(Object value) {}
+
+    record Bytes(byte[] bytes) {}
+
+    record Specific(ArrayList<String> tags) {}
+
+    record Nested(Optional<Any> inner) {}
+
+    record Listed(@MergeAs(Kind.LIST) List<Bean> beans) {}
+
+    record Keyed(@MergeByKey Map<String, Bean> beans) {}
+
+    record Task(String id, Bean bean) {}
+
+    record Plan(@MergeById("id") List<Task> tasks) {}
+
+    record Masks(Set<BitSet> masks) {}
+
+    record Deep(Map<String, List<Bean>> beans) {}
+
+    record Session(Map<String, String> attributes) {}
+
+    sealed interface Content {}
+
+    record Image(int[] pixels) implements Content {}
+
+    record Post(Content content) {}
+
+    record Copying(List<String> tags, @MergeByKey Map<String, Integer> counts) {
+        Copying {
+            tags = new ArrayList<>(tags);
+            counts = new HashMap<>(counts);
+        }
+    }
+
+    private static final Codec CODEC = Codec.builder()
+            .register(Bean.class, 100)
+            .register(Bytes.class, 101)
+            .register(Date.class, 102, Date::getTime, (Long time) -> new Date(time))
+            .register(Tally.class, 103, tally -> tally.count, Tally::new)
+            .register(StringBuilder.class, 104, StringBuilder::toString, (String text) -> new StringBuilder(text))
+            .build();
+
+    /** A record with a number that starts at zero, and is raised in place. */
+    record Case<R extends Record>(String name, Supplier<R> first, Consumer<R> raise, Function<R, Number> number) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private static <R extends Record> Case<R> withBean(String name, Function<Bean, R> record, Function<R, Bean> bean) {
+        return new Case<>(
+                name, () -> record.apply(new Bean()), it -> bean.apply(it).count++, it -> bean.apply(it).count);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <V> Case<Any> withValue(
+            String name, Supplier<V> first, Consumer<V> raise, Function<V, Number> number) {
+        return new Case<>(
+                name, () -> new Any(first.get()), it -> raise.accept((V) it.value), it -> number.apply((V) it.value));
+    }
+
+    static Stream<Case<?>> cases() {
+        return Stream.of(
+                withBean("bean", Any::new, it -> (Bean) it.value),
+                withBean("nested record", bean -> new Nested(Optional.of(new Any(bean))), it ->
+                        (Bean) it.inner.orElseThrow().value),
+                withBean("list", bean -> new Listed(List.of(bean)), it -> it.beans.get(0)),
+                withBean("map by key", bean -> new Keyed(Map.of("a", bean)), it -> it.beans.get("a")),
+                withBean("item", bean -> new Plan(List.of(new Task("a", bean))), it -> it.tasks.get(0).bean),
+                withBean(
+                        "list in a map",
+                        bean -> new Deep(Map.of("a", List.of(bean))),
+                        it -> it.beans.get("a").get(0)),
+                withValue("matrix", () -> new int[1][1], it -> it[0][0]++, it -> it[0][0]),
+                withValue("record as a value", () -> new Bytes(new byte[1]), it -> it.bytes[0]++, it -> it.bytes[0]),
+                withValue("date", () -> new Date(0), it -> it.setTime(it.getTime() + 1), Date::getTime),
+                withValue("custom codec", () -> new Tally(new int[1]), it -> it.count[0]++, it -> it.count[0]),
+                withValue("builder", () -> new StringBuilder(), it -> it.append('x'), it -> it.length()),
+                new Case<>(
+                        "specific list",
+                        () -> new Specific(new ArrayList<>()),
+                        it -> it.tags.add("x"),
+                        it -> it.tags.size()),
+                new Case<>(
+                        "element",
+                        () -> new Masks(Set.of(new BitSet())),
+                        it -> it.masks.forEach(mask -> mask.set(mask.length())),
+                        it -> it.masks.stream().mapToInt(BitSet::length).sum()),
+                new Case<>(
+                        "sealed case",
+                        () -> new Post(new Image(new int[1])),
+                        it -> ((Image) it.content).pixels[0]++,
+                        it -> ((Image) it.content).pixels[0]),
+                new Case<>(
+                        "constructor's list",
+                        () -> new Copying(List.of(), Map.of()),
+                        it -> it.tags.add("x"),
+                        it -> it.tags.size()),
+                new Case<>(
+                        "constructor's map",
+                        () -> new Copying(List.of(), Map.of()),
+                        it -> it.counts.merge("a", 1, Integer::sum),
+                        it -> it.counts.getOrDefault("a", 0)));
+    }
+
+    private final InMemoryStorage storage = new InMemoryStorage();
+    private final Replica here = open();
+    private final Replica peer = Replica.builder("peer").codec(CODEC).open();
+    private final ReplicatedDocument document = here.document("it");
+
+    MutableComponentsTest() {
+        here.onPush(peer::receive);
+    }
+
+    private Replica open() {
+        return Replica.builder("here").codec(CODEC).storage(storage).open();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <R extends Record> Class<R> typeOf(Case<R> of) {
+        return (Class<R>) of.first.get().getClass();
+    }
+
+    private static <R extends Record> R raised(Case<R> of, R record) {
+        of.raise.accept(record);
+        return record;
+    }
+
+    private static <R extends Record> void assertNumber(int expected, Case<R> of, Replica... replicas) {
+        for (Replica replica : replicas) {
+            assertEquals(
+                    expected,
+                    of.number.apply(replica.document("it").read(typeOf(of))).intValue(),
+                    replica.name());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    <R extends Record> void changeInPlace_isStoredAndSentByTheNextWrite(Case<R> of) {
+        R own = of.first.get();
+        document.write(own);
+        raised(of, own);
+        assertNumber(0, of, here, peer);
+        document.write(own);
+        assertNumber(1, of, here, peer);
+        document.write(raised(of, document.read(typeOf(of))));
+        assertNumber(2, of, here, peer);
+        document.update(typeOf(of), it -> raised(of, it));
+        assertNumber(3, of, here, peer);
+        here.update(all -> all.document("it").update(typeOf(of), it -> raised(of, it)));
+        document.write(document.read(typeOf(of)), raised(of, document.read(typeOf(of))));
+        peer.document("it").update(typeOf(of), it -> raised(of, it));
+        Talk.among(here, peer);
+        here.close();
+        assertNumber(6, of, open(), peer);
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    <R extends Record> void unchangedCopyAndFailedTransaction_writeNothing(Case<R> of) {
+        document.write(of.first.get());
+        var version = here.version();
+        document.update(typeOf(of), it -> it);
+        document.write(document.read(typeOf(of)));
+        assertThrows(
+                ArithmeticException.class,
+                () -> here.update(all -> {
+                    all.document("it").update(typeOf(of), it -> raised(of, it));
+                    throw new ArithmeticException();
+                }));
+        assertEquals(version, here.version());
+        assertNumber(0, of, here);
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    <R extends Record> void plainDocument_hasTheChangeInItsDelta(Case<R> of) {
+        Document plain = of.name.equals("custom codec") ? CODEC.create(Document.type()) : new Document();
+        R own = of.first.get();
+        plain.write(own);
+        Document other = CODEC.load(Document.type(), CODEC.save(plain));
+        other.join(plain.write(raised(of, own)));
+        assertEquals(1, of.number.apply(other.read(typeOf(of))).intValue());
+        other.join(plain.update(typeOf(of), it -> raised(of, it)));
+        assertEquals(2, of.number.apply(other.read(typeOf(of))).intValue());
+    }
+
+    @Test
+    void mapBehindAView_isCopiedOnce_andReadAsUnmodifiable() {
+        Map<String, String> own = new HashMap<>(Map.of("role", "admin"));
+        Session session = new Session(Collections.unmodifiableMap(own));
+        document.write(session);
+        own.put("role", "guest");
+        document.write(session);
+
+        assertEquals(session, peer.document("it").read(Session.class));
+        assertSame(document.read(Session.class), document.read(Session.class));
+        assertThrows(
+                UnsupportedOperationException.class,
+                () -> document.read(Session.class).attributes.put("a", "b"));
+    }
+
+    @Test
+    void immutableMap_isNotCopied_andASortedOneKeepsItsComparator() {
+        Map<String, String> fixed = Map.of("Accept", "text");
+        document.write(new Session(fixed));
+        assertSame(fixed, document.read(Session.class).attributes);
+
+        Map<String, String> sorted = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        sorted.put("Host", "shop");
+        document.write(new Session(sorted));
+        assertEquals("shop", document.read(Session.class).attributes.get("HOST"));
+    }
+
+    @Test
+    void defaultAndValueAssignedByPath_areNotShared() {
+        Bean bean = new Bean();
+        document.update(Policy.of(Task.class).orElse("bean", bean), it -> {
+            it.bean.count = 7;
+            return it;
+        });
+        assertEquals(0, bean.count);
+        assertEquals(7, peer.document("it").read(Task.class).bean.count);
+
+        document.update(it -> it.at("bean").assign(bean));
+        bean.count = 8;
+        document.write(new Task("a", bean));
+        assertEquals(8, peer.document("it").read(Task.class).bean.count);
+    }
+
+    @Test
+    void copyOfARecord_keepsTheComponentsOfALaterVersion() {
+        record Later(byte[] bytes, String label) {}
+        Replica later = Replica.builder("later")
+                .codec(Codec.builder()
+                        .register(Later.class, 101, ClassHistory.start("bytes").added("label", ""))
+                        .build())
+                .open();
+        later.document("it").write(new Any(new Later(new byte[1], "logo")));
+        Talk.among(here, later);
+
+        here.document("other").write(document.read(Any.class));
+        Talk.among(here, later);
+
+        assertEquals("logo", ((Later) later.document("other").read(Any.class).value).label);
+    }
+
+    @Test
+    void valueThatContainsItself_isRefusedByTheCodec() {
+        Object[] cycle = new Object[2];
+        cycle[0] = cycle;
+        cycle[1] = cycle;
+        assertThrows(LimitExceededException.class, () -> document.write(new Any(cycle)));
+    }
+}
