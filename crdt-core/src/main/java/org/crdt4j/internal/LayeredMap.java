@@ -133,6 +133,7 @@ public final class LayeredMap<K, V> {
     }
 
     /** The entries of one layer and of those below it. */
+    @SuppressWarnings("serial") // No field is written, since writeReplace returns a HashMap.
     private static final class Layer<K, V> extends AbstractMap<K, V> implements Serializable {
 
         private static final long serialVersionUID = 1L;
