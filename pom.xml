@@ -25,7 +25,7 @@
     </developer>
   </developers>
 
-  <!-- What is published. The profile "unpublished" has the other modules. -->
+  <!-- What is published. The profile "examples" adds the examples, and "gate" the checks and benchmarks. -->
   <modules>
     <module>crdt-core</module>
     <module>crdt-net</module>
@@ -66,14 +66,21 @@
     <!-- A fixed time in the archives: the same sources give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The share of their random cases that tests run, see org.crdt4j.house.Scale. The profile "full" runs all. -->
-    <crdt4j.scale>0.3</crdt4j.scale>
+    <!-- The share of their random cases that tests run, see org.crdt4j.house.Scale. The gate runs more, and the profile "full" all. -->
+    <crdt4j.scale>0.1</crdt4j.scale>
     <!-- Tags of tests. The profile "gate" adds the slow ones, "full" also the long ones, "thorough" and "browser" those with their names. -->
     <tests.excluded>browser | long | slow | thorough</tests.excluded>
-    <!-- The released jars that run beside today's classes: "newest" or "all". Every build opens the stored data of all releases. -->
+    <!-- The released jars that run beside today's classes: "newest" or "all". The gate opens the stored data of all releases. -->
     <crdt4j.releases>newest</crdt4j.releases>
 
-    <!-- The compiler checks Javadoc comments in every build; -Dmaven.javadoc.skip=false also makes the jars. -->
+    <!-- The scripts of .ci use further folders for classes that they compile with other options or another JDK. -->
+    <build.folder>target</build.folder>
+    <!-- The profile "strict" changes these three. -->
+    <maven.compiler.showWarnings>false</maven.compiler.showWarnings>
+    <kotlin.warnings>-nowarn</kotlin.warnings>
+    <dependency-rules.phase>none</dependency-rules.phase>
+
+    <!-- The profile "strict" checks Javadoc comments; -Dmaven.javadoc.skip=false also makes the jars. -->
     <doclint>all/protected,-missing</doclint>
     <!-- Packages whose comments are not checked: none of these is exported. A module of the library names its own. -->
     <doclint.packages>-org.crdt4j.*</doclint.packages>
@@ -85,9 +92,16 @@
     <!-- For how long checks/processes begins new rounds. The first always runs. -->
     <crdt4j.minutes>0</crdt4j.minutes>
     <!-- Most test classes are over before the second compiler pays: it doubles their processor time. -->
-    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
+    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m</tests.jvm>
+    <!-- Without these options, JDK 24 and newer warn of the native code of SQLite and of libraries that use Unsafe. -->
+    <tests.access>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</tests.access>
+    <!-- Each process loads and compiles the library again, which pays only for the many tests of the gate. -->
+    <tests.processes>1</tests.processes>
     <!-- Tests of nodes wait for each other most of the time, so their modules run more at once. -->
-    <tests.processes>2</tests.processes>
+    <tests.processes.nodes>1</tests.processes.nodes>
+    <!-- What tests print goes to target/surefire-reports. The console shows the totals, and what ConsoleReport adds. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <tests.onlyTotals>true</tests.onlyTotals>
 
     <hash4j.version>0.31.0</hash4j.version>
     <kafka.version>4.4.0</kafka.version>
@@ -331,6 +345,7 @@
   </dependencyManagement>
 
   <build>
+    <directory>${project.basedir}/${build.folder}</directory>
     <resources>
       <resource>
         <directory>${project.basedir}/src/main/resources</directory>
@@ -379,38 +394,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${maven-compiler-plugin.version}</version>
-          <configuration>
-            <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <arg>${lint}</arg>
-              <arg>-Xdoclint:${doclint}</arg>
-              <arg>-Xdoclint/package:${doclint.packages}</arg>
-              <arg>-Werror</arg>
-            </compilerArgs>
-            <!-- The profile "lint" turns these on: they take several times as long as the compiler. -->
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
-          </configuration>
           <executions>
             <execution>
               <id>default-testCompile</id>
               <configuration>
                 <!-- Tests are compiled and run on the class path: they share packages with the code they test. -->
                 <useModulePath>false</useModulePath>
-                <compilerArgs combine.self="override">
-                  <arg>${lint}</arg>
-                  <arg>-Werror</arg>
-                </compilerArgs>
+                <compilerArgs combine.self="override"/>
               </configuration>
             </execution>
           </executions>
@@ -421,7 +411,7 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <useModulePath>false</useModulePath>
-            <argLine>${tests.jvm} @{coverage.argLine} -Dkryo.unsafe=false</argLine>
+            <argLine>${tests.jvm} ${tests.access} @{coverage.argLine} -Dkryo.unsafe=false</argLine>
             <systemPropertyVariables>
               <crdt4j.scale>${crdt4j.scale}</crdt4j.scale>
               <crdt4j.releases>${crdt4j.releases}</crdt4j.releases>
@@ -429,14 +419,21 @@
             </systemPropertyVariables>
             <!-- Test classes run in several processes, each class in one. -->
             <forkCount>${tests.processes}</forkCount>
+            <statelessTestsetInfoReporter>
+              <disable>${tests.onlyTotals}</disable>
+            </statelessTestsetInfoReporter>
+            <runOrder>alphabetical</runOrder>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <properties>
-              <!-- jqwik prints the seed of a failed property; it keeps no database, so that the tree stays clean. -->
+              <!-- ConsoleReport gets the seeds of jqwik and what a test prints. jqwik keeps no database, so that the tree stays clean. -->
               <configurationParameters>
                 jqwik.database =
                 jqwik.reporting.onlyfailures = true
+                jqwik.reporting.usejunitplatform = true
+                junit.platform.output.capture.stdout = true
+                junit.platform.output.capture.maxBuffer = 65536
               </configurationParameters>
             </properties>
           </configuration>
@@ -556,6 +553,7 @@
         <executions>
           <execution>
             <id>enforce-build</id>
+            <inherited>false</inherited>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -567,12 +565,24 @@
                 <requireJavaVersion>
                   <version>[17,)</version>
                 </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
+            <id>enforce-plugin-versions</id>
+            <phase>${dependency-rules.phase}</phase>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
                 <requirePluginVersions/>
               </rules>
             </configuration>
           </execution>
           <execution>
             <id>enforce-dependencies</id>
+            <phase>${dependency-rules.phase}</phase>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -591,6 +601,33 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <!-- It formats the sources of all modules from here, since its cache ignores files outside the folder of the POM. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <inherited>false</inherited>
+        <configuration>
+          <upToDateChecking>
+            <enabled>true</enabled>
+            <!-- "mvn clean" keeps this file. -->
+            <indexFile>${project.basedir}/.mvn/spotless-index</indexFile>
+          </upToDateChecking>
+          <lineEndings>UNIX</lineEndings>
+          <java>
+            <includes>
+              <include>*/src/*/java/**/*.java</include>
+              <include>*/*/src/*/java/**/*.java</include>
+              <include>*/*/src/*/module/*.java</include>
+            </includes>
+            <palantirJavaFormat>
+              <version>${palantir-java-format.version}</version>
+            </palantirJavaFormat>
+            <licenseHeader>
+              <content>// SPDX-License-Identifier: Apache-2.0</content>
+            </licenseHeader>
+          </java>
+        </configuration>
       </plugin>
       <!-- Javadoc cannot filter by an annotation. It reads a copy of the sources in which each @InternalApi has the tag @hidden. -->
       <plugin>
@@ -660,24 +697,71 @@
       </build>
     </profile>
     <profile>
-      <id>unpublished</id>
+      <!-- Every module with tests compiles ConsoleReport. As a module of its own, it would be missing in "mvn test -pl crdt-core". -->
+      <id>console-report</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <testResources>
+          <testResource>
+            <directory>${project.basedir}/src/test/resources</directory>
+          </testResource>
+          <testResource>
+            <directory>${maven.multiModuleProjectDirectory}/checks/src/report/resources</directory>
+          </testResource>
+        </testResources>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>add-console-report</id>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>${maven.multiModuleProjectDirectory}/checks/src/report/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>examples</id>
       <activation>
         <property>
           <name>!quickly</name>
         </property>
       </activation>
       <modules>
-        <module>checks/format</module>
         <module>examples</module>
         <module>examples/inspections</module>
-        <module>checks/portability</module>
-        <module>checks/processes</module>
-        <module>checks/released</module>
-        <module>benchmarks</module>
       </modules>
     </profile>
     <profile>
-      <!-- For users: mvn install -Dquickly builds only the published modules, without tests and linters. -->
+      <!-- For "./crdt bench". In the module of the benchmarks, this profile builds their jar. -->
+      <id>benchmarks</id>
+      <modules>
+        <module>checks</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- For users: mvn install -Dquickly builds only the published modules, without tests. -->
       <id>quickly</id>
       <activation>
         <property>
@@ -687,20 +771,6 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <compilerArgs combine.self="override"/>
-                <annotationProcessorPaths combine.self="override"/>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <profile>
       <!--
@@ -708,6 +778,9 @@
         uploads at central.sonatype.com; -DskipUpload=false uploads it too.
       -->
       <id>release</id>
+      <modules>
+        <module>checks</module>
+      </modules>
       <properties>
         <maven.javadoc.skip>false</maven.javadoc.skip>
         <skipUpload>true</skipUpload>
@@ -783,7 +856,7 @@
               <skipUpload>${skipUpload}</skipUpload>
               <excludeArtifacts>
                 <excludeArtifact>crdt4j-parent</excludeArtifact>
-                <excludeArtifact>crdt4j-format</excludeArtifact>
+                <excludeArtifact>crdt4j-checks</excludeArtifact>
                 <excludeArtifact>crdt4j-portability</excludeArtifact>
                 <excludeArtifact>crdt4j-examples</excludeArtifact>
                 <excludeArtifact>crdt4j-example-inspections</excludeArtifact>
@@ -804,30 +877,45 @@
       </build>
     </profile>
     <profile>
-      <!-- A test that is named with -Dtest runs in full, even a slow one. -->
+      <!-- A test that is named with -Dtest runs in full, even a slow one, and prints to the console. -->
       <id>named-tests</id>
       <activation>
         <property>
           <name>test</name>
         </property>
       </activation>
+      <modules>
+        <module>checks</module>
+      </modules>
       <properties>
         <crdt4j.scale>1</crdt4j.scale>
         <crdt4j.releases>all</crdt4j.releases>
         <tests.excluded>browser</tests.excluded>
+        <tests.processes>2</tests.processes>
+        <tests.processes.nodes>3</tests.processes.nodes>
+        <tests.onlyTotals>false</tests.onlyTotals>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
-      <!-- The tests of .ci/run: also the slow ones, which guard a promise. -->
+      <!-- The tests of .ci/run: also the slow ones, the checks, and three times the random cases. -->
       <id>gate</id>
+      <modules>
+        <module>checks</module>
+      </modules>
       <properties>
+        <crdt4j.scale>0.3</crdt4j.scale>
         <tests.excluded>browser | long | thorough</tests.excluded>
+        <tests.processes>2</tests.processes>
+        <tests.processes.nodes>3</tests.processes.nodes>
+        <tests.onlyTotals>false</tests.onlyTotals>
       </properties>
     </profile>
     <profile>
       <!-- The tests of .ci/long: also the slow and the long ones, with all random cases and the jars of all releases. -->
       <id>full</id>
       <modules>
+        <module>checks</module>
         <module>checks/spring-boot-3</module>
         <module>checks/spring-jpa</module>
       </modules>
@@ -835,10 +923,51 @@
         <crdt4j.scale>1</crdt4j.scale>
         <crdt4j.releases>all</crdt4j.releases>
         <tests.excluded>browser | thorough</tests.excluded>
+        <tests.processes>2</tests.processes>
+        <tests.processes.nodes>3</tests.processes.nodes>
+        <tests.onlyTotals>false</tests.onlyTotals>
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone and NullAway on the source. -->
+      <!-- Warnings are errors. A user's build lacks this profile, since each new JDK brings new warnings. -->
+      <id>strict</id>
+      <properties>
+        <maven.compiler.showWarnings>true</maven.compiler.showWarnings>
+        <kotlin.warnings>-Werror</kotlin.warnings>
+        <dependency-rules.phase>validate</dependency-rules.phase>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs>
+                  <arg>${lint}</arg>
+                  <arg>-Xdoclint:${doclint}</arg>
+                  <arg>-Xdoclint/package:${doclint.packages}</arg>
+                  <arg>-Werror</arg>
+                </compilerArgs>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.self="override">
+                      <arg>${lint}</arg>
+                      <arg>-Werror</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Error Prone and NullAway on the source, together with "strict". They take several times as long as the compiler. -->
       <id>lint</id>
       <build>
         <pluginManagement>
@@ -853,6 +982,18 @@
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>-Xplugin:ErrorProne -Xep:ReferenceEquality:OFF -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
                 </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
               </configuration>
             </plugin>
           </plugins>
@@ -868,6 +1009,20 @@
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
               <executions>
                 <execution>
                   <id>default-testCompile</id>
@@ -909,6 +1064,7 @@
       <!-- Twenty times as many histories, schedules, mutants and kills as in "full", sets of ten million elements, and jcstress. -->
       <id>thorough</id>
       <modules>
+        <module>checks</module>
         <module>checks/spring-boot-3</module>
         <module>checks/spring-jpa</module>
         <module>checks/stress</module>
@@ -918,6 +1074,9 @@
         <crdt4j.releases>all</crdt4j.releases>
         <crdt4j.minutes>20</crdt4j.minutes>
         <tests.excluded>browser</tests.excluded>
+        <tests.processes>2</tests.processes>
+        <tests.processes.nodes>3</tests.processes.nodes>
+        <tests.onlyTotals>false</tests.onlyTotals>
         <coverage.argLine>-Xmx6g</coverage.argLine>
         <tests.jvm>-XX:+UseSerialGC</tests.jvm>
       </properties>

@@ -22,9 +22,9 @@ stage() {
     current=
 }
 
-# Runs Maven. The reports of tests carry the name of the stage, so that no stage overwrites those of another.
+# Runs Maven with warnings as errors. The reports of tests carry the name of the stage, so that no stage overwrites those of another.
 maven() {
-    mvn -B "-Dsurefire.reportNameSuffix=$current" "$@"
+    mvn -B -Pstrict "-Dsurefire.reportNameSuffix=$current" "$@"
 }
 
 # Runs a command with the reports of this run as further arguments.

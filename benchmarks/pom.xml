@@ -298,7 +298,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Contender.JVM_ARGUMENT: Kryo 4 in Atomix accesses atomic variables by reflection. -->
-          <argLine>${tests.jvm} @{coverage.argLine} -Dkryo.unsafe=false --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED</argLine>
+          <argLine>${tests.jvm} ${tests.access} @{coverage.argLine} -Dkryo.unsafe=false --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -312,49 +312,42 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>benchmarks-jar</id>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <outputFile>${project.build.directory}/benchmarks.jar</outputFile>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>org.openjdk.jmh.Main</mainClass>
-                  <manifestEntries>
-                    <Add-Opens>java.base/java.util.concurrent.atomic</Add-Opens>
-                  </manifestEntries>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>reference.conf</resource>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- No test of the gate uses the jar with all peers. The stage "benchmarks" of .ci/long builds and runs it. -->
-      <id>gate</id>
+      <!-- No test uses the jar with all peers, so only "./crdt bench" builds it. -->
+      <id>benchmarks</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-shade-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
+            <executions>
+              <execution>
+                <id>benchmarks-jar</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>shade</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/benchmarks.jar</outputFile>
+                  <transformers>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                      <mainClass>org.openjdk.jmh.Main</mainClass>
+                      <manifestEntries>
+                        <Add-Opens>java.base/java.util.concurrent.atomic</Add-Opens>
+                      </manifestEntries>
+                    </transformer>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                      <resource>reference.conf</resource>
+                    </transformer>
+                  </transformers>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -13,6 +13,8 @@
   <description>The data types, the codec and the replica. No threads, no sockets.</description>
 
   <properties>
+    <!-- All other modules wait for these tests. -->
+    <tests.processes>2</tests.processes>
     <doclint.packages>-org.crdt4j.internal,-org.crdt4j.forms,-org.crdt4j.codec.kryo,-org.crdt4j.replica.*</doclint.packages>
   </properties>
 

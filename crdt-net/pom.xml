@@ -13,7 +13,7 @@
   <description>Gossip between replicas over plain sockets.</description>
 
   <properties>
-    <tests.processes>3</tests.processes>
+    <tests.processes>${tests.processes.nodes}</tests.processes>
     <doclint.packages>-org.crdt4j.net.antientropy,-org.crdt4j.net.compat,-org.crdt4j.net.dissemination,-org.crdt4j.net.internal,-org.crdt4j.net.membership,-org.crdt4j.net.message,-org.crdt4j.net.security</doclint.packages>
   </properties>
 

@@ -13,7 +13,7 @@
   <description>Example systems on recorded data, and the crdt command line.</description>
 
   <properties>
-    <tests.processes>3</tests.processes>
+    <tests.processes>${tests.processes.nodes}</tests.processes>
   </properties>
 
   <dependencyManagement>
@@ -211,6 +211,16 @@
                   </manifestEntries>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <!-- Several libraries have these files, and the jar keeps the text of each. -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE.txt</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
               </transformers>
             </configuration>
           </execution>

@@ -213,7 +213,7 @@
               <jvmTarget>17</jvmTarget>
               <useDaemon>false</useDaemon>
               <args>
-                <arg>-Werror</arg>
+                <arg>${kotlin.warnings}</arg>
               </args>
             </configuration>
           </execution>

@@ -114,7 +114,7 @@
             </goals>
             <configuration>
               <args>
-                <arg>-Werror</arg>
+                <arg>${kotlin.warnings}</arg>
                 <arg>-Xexplicit-api=strict</arg>
               </args>
             </configuration>
@@ -131,7 +131,7 @@
                 <sourceDir>${project.basedir}/src/test/java</sourceDir>
               </sourceDirs>
               <args>
-                <arg>-Werror</arg>
+                <arg>${kotlin.warnings}</arg>
               </args>
             </configuration>
           </execution>
