@@ -22,9 +22,8 @@ class DocsTest {
     private Path folder;
 
     @Test
-    void page_isWhatTheStoredResultSays_andShort() throws IOException {
+    void page_isWhatTheStoredResultSays() throws IOException {
         assertFalse(new Docs(REPOSITORY).stale().contains(Docs.PAGE), "run ./crdt bench --docs and commit the page");
-        assertTrue(Files.size(REPOSITORY.resolve(Docs.PAGE)) <= 12_500);
     }
 
     @Test

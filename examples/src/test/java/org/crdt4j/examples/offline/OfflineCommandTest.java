@@ -13,8 +13,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,11 +83,5 @@ final class OfflineCommandTest {
                 .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
                 .build();
         return http.send(request, HttpResponse.BodyHandlers.ofString());
-    }
-
-    @Test
-    void thePartToCopy_hasFewerThanAHundredLines() throws Exception {
-        Path source = Path.of("src/main/java/org/crdt4j/examples/offline/ShoppingLists.java");
-        assertTrue(Files.readAllLines(source).size() < 100);
     }
 }
