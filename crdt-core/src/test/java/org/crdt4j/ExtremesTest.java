@@ -30,6 +30,7 @@ import org.crdt4j.house.Scale;
 import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.set.AddWinsSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What happens with odd, large and many things. The page on types says it in words. */
@@ -148,6 +149,7 @@ class ExtremesTest {
     }
 
     @Test
+    @Tag("slow")
     void objectsOfTenThousandReplicas() {
         PnCounter counter = new PnCounter(context(REPLICAS + 1));
         AddWinsSet<Integer> set = new AddWinsSet<>(context(REPLICAS + 1));

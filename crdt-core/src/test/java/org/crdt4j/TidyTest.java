@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Style of the sources of all modules, as far as neither formatter nor compiler sees it. */
+@Tag("slow")
 final class TidyTest {
     private static final String LICENCE = "// SPDX-License-Identifier: Apache-2.0";
     // Built from halves, or this file would break its own rule.

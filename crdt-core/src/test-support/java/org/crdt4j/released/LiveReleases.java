@@ -6,6 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.params.provider.AnnotationBasedArgumentsProvider;
 import org.junit.jupiter.params.provider.Arguments;
@@ -14,11 +15,12 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
  * Gives a parameterized test each of the {@linkplain ReleasedVersion#live releases whose jars run in this build}. A test that opens what a
- * release has stored takes {@code @EnumSource} instead, since every build checks the data of all releases.
+ * release has stored takes {@code @EnumSource} instead, since the gate checks the data of all releases. A plain build leaves these tests out.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @ArgumentsSource(LiveReleases.Provider.class)
+@Tag("slow")
 public @interface LiveReleases {
 
     /** {@return the first release that has what the test needs} */

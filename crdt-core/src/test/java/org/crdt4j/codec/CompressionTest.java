@@ -22,6 +22,7 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -201,6 +202,7 @@ final class CompressionTest {
     }
 
     @Test
+    @Tag("slow")
     void bombs_areNotExpandedBeyondTheirClaim() {
         byte[] bomb = claiming(300, new byte[60 << 20]);
         assertTrue(bomb.length < 100_000);

@@ -8,12 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replicas with different versions of a record, some of which pass on components that they do not know. */
 final class MixedVersionsTest {
@@ -64,8 +66,12 @@ final class MixedVersionsTest {
     }
 
     /** Old and new replicas write at random; each restart chooses one of the versions, so that some replicas also go back. */
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Scale.inGate(10));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @MethodSource("seeds")
     void rollingUpgrade_losesNothing(long seed) {
         Random random = new Random(seed);
         Map<Integer, New.Item> expected = new HashMap<>();

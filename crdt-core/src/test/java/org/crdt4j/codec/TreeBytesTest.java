@@ -174,7 +174,8 @@ final class TreeBytesTest {
     void deepTree_isWrittenAndRead() {
         var alice = replica(ALICE);
         alice.update(tree -> tree.addTop(0));
-        for (int depth = 1; depth < 20_000; depth++) {
+        int levels = Scale.inGate(20_000);
+        for (int depth = 1; depth < levels; depth++) {
             int parent = depth - 1;
             alice.update(tree -> tree.add(parent + 1, parent));
         }
@@ -182,7 +183,7 @@ final class TreeBytesTest {
         TreeState<Object, Object> state = alice.object().state();
         MovableTree<Object, Object> read = new MovableTree<>();
         read.join(CODEC.decode(STATE, CODEC.encode(STATE, state)));
-        assertEquals(19_999, read.depth(19_999));
+        assertEquals(levels - 1, read.depth(levels - 1));
         assertEquals(alice.object(), read);
     }
 

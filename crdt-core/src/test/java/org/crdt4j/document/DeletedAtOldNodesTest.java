@@ -13,9 +13,11 @@ import org.crdt4j.document.OldEditor.Club;
 import org.crdt4j.document.OldEditor.League;
 import org.crdt4j.document.OldEditor.NamedClub;
 import org.crdt4j.released.ReleasedVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node of release 0.5.0 creates a record, and deletes or clears it, while a later release adds a field. */
+@Tag("slow")
 final class DeletedAtOldNodesTest extends TwoWriters {
 
     @SuppressWarnings("unchecked")

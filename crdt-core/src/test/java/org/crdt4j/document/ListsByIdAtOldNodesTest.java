@@ -14,9 +14,11 @@ import org.crdt4j.document.Checklists.Plan;
 import org.crdt4j.document.Checklists.Task;
 import org.crdt4j.released.OldRelay;
 import org.crdt4j.released.ReleasedVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node of version 0.3.0 stores, passes on and restores a list that merges by id. */
+@Tag("slow")
 class ListsByIdAtOldNodesTest extends TwoWriters {
 
     @SuppressWarnings("unchecked")

@@ -4,6 +4,7 @@ package org.crdt4j.op;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import org.crdt4j.causality.Dot;
+import org.crdt4j.house.Scale;
 import org.crdt4j.op.DeliverySimulation.StabilityMistake;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class DeliveryFaultsTest {
 
-    private static final int RUNS = 300;
+    private static final int RUNS = Scale.inGate(300);
 
     private interface Story {
 

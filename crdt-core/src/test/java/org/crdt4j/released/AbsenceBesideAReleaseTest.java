@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /**
  * A release before 0.3.0 takes a provisional retirement for a final one. It refuses the pushes of a member that returns, and gets its changes
  * in answers.
  */
+@Tag("slow")
 final class AbsenceBesideAReleaseTest {
 
     private static void send(byte[] message, Replica today, AnyReplica old) {

@@ -8,6 +8,7 @@ import java.util.List;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 /** A replica of a released version understands replayed pushes, and the receipts of a scan. */
 @ParameterizedClass
 @LiveReleases
+@Tag("slow")
 final class CatchUpOfAReleaseTest {
     private static final int ORDERS = 150;
 

@@ -9,9 +9,11 @@ import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.op.OpGrowOnlyCounter;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** 0.1.0 cannot delete operation-based objects. It must neither mix their generations nor stop receiving other objects. */
+@Tag("slow")
 final class DeletionBesideTheReleaseTest {
 
     @Test

@@ -10,9 +10,11 @@ import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Expiry and reclaims are ordinary changes to the released versions, which apply them and pass them on. */
+@Tag("slow")
 final class ExpiryBesideTheReleasesTest {
 
     private long nanos;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import java.util.List;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 /** Nodes of a cluster are upgraded one by one, so replicas of a released version and of today's exchange messages. */
 @ParameterizedClass
 @LiveReleases
+@Tag("slow")
 final class OldAndNewReplicasTest {
     @Parameter
     private ReleasedVersion release;

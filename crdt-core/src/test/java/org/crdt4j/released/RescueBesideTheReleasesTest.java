@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A concurrent change keeps an object, whichever of the replicas are of version 0.3.0. */
+@Tag("slow")
 final class RescueBesideTheReleasesTest {
 
     private static final long START = 1_800_000_000_000L;

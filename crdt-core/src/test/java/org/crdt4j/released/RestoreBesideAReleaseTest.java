@@ -9,9 +9,11 @@ import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** A released replica ignores the stamps of a replica with a storage, and passes on its rows without them. */
+@Tag("slow")
 final class RestoreBesideAReleaseTest {
     private static final ReplicaId EU = ReplicaId.of(7);
 

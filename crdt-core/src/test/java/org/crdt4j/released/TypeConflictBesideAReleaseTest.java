@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** 0.1.0 and 0.2.0 keep one type under a name and refuse the other. That must not hold up, or take anything from, today's replicas. */
+@Tag("slow")
 final class TypeConflictBesideAReleaseTest {
 
     private final Replica today = EveryType.replica("today")

@@ -19,6 +19,7 @@ import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A storage that lost or garbled something is refused with a reason that says which part; never does something go missing in silence. */
@@ -104,6 +105,7 @@ class DamagedStorageTest {
 
     /* which bits are wrong, only a checksum could tell, and that is up to the storage; but nothing worse than a refusal may happen */
     @Test
+    @Tag("slow")
     void anyWrongBit_isRefusedOrMeansSomethingElse() {
         int[] refused = {0};
         for (int part = -1; part < storage.records.size(); part++) {

@@ -29,6 +29,7 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Capability;
@@ -429,7 +430,7 @@ class MessageFormatTest {
         Random random = new Random(20_261_123);
         Replica replica = copyOf(us);
         int refused = 0;
-        for (int trial = 0; trial < 20_000; trial++) {
+        for (int trial = 0; trial < Scale.inGate(20_000); trial++) {
             byte[] message = damaged(messages.get(random.nextInt(messages.size())), random);
             byte[] before = replica.digest();
             try {
@@ -442,7 +443,7 @@ class MessageFormatTest {
                 throw new AssertionError("on " + Arrays.toString(message), failure);
             }
         }
-        assertTrue(refused > 10_000, "refused " + refused);
+        assertTrue(refused > Scale.inGate(10_000), "refused " + refused);
     }
 
     /* at least one message of each kind that a peer can send */

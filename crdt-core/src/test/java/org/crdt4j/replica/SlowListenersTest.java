@@ -20,6 +20,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpPnCounter;
 import org.junit.jupiter.api.Test;
@@ -172,7 +173,7 @@ class SlowListenersTest {
     /** A follower that applies the changes has in the end what is there, however often the listeners fell behind. */
     @Test
     void randomStops_leaveNoDifference() {
-        for (long seed = 0; seed < 5; seed++) {
+        for (long seed = 0; seed < Scale.inGate(5); seed++) {
             Random random = new Random(seed);
             Replica one = Replica.builder("one").id(ReplicaId.of(3 + seed)).open();
             Map<String, Set<Object>> followed = new TreeMap<>();

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A text may be longer than a value: it is no single one. */
+@Tag("slow")
 class LongTextTest {
 
     private static final String PASTED = "Grüße \uD83D\uDE00 ".repeat(300_000);

@@ -18,6 +18,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class SessionsTest {
         "friendsforever, 100000", "clownschool, 100000", "sveltecomponent, 100000",
         "friendsforever, 64", "clownschool, 64", "sveltecomponent, 64"
     })
+    @Tag("slow")
     void deltasInAnyOrder_leadToTheSameText(String name, int together) throws IOException {
         Session session = Session.read(name);
         List<Causal<SequenceStore>> deltas = replay(session);

@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -22,6 +23,7 @@ import org.crdt4j.house.Impurity;
 
 /** The architecture rules of the network module; {@link HouseRulesCatchTest} shows that each can fail. */
 @AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
 final class HouseRulesTest {
     static final String ROOT = "org.crdt4j.net";
 

@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -24,6 +25,7 @@ import org.crdt4j.house.Impurity;
 
 /** The rules of this module. Those that the modules share are shown to catch something in {@code crdt-core}. */
 @AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
 final class HouseRulesTest {
     static final String ROOT = "org.crdt4j.spaces";
 

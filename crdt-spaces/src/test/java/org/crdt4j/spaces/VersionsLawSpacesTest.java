@@ -14,9 +14,11 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.versions.Version;
 import org.crdt4j.versions.VersionsLaw;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two versions of an application share a space, as processes on one store and as clients of one server. */
+@Tag("slow")
 final class VersionsLawSpacesTest {
 
     private static final String SPACE = "jobs";

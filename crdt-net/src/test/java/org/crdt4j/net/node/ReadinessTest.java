@@ -26,6 +26,7 @@ import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -173,6 +174,7 @@ final class ReadinessTest {
     }
 
     @Test
+    @Tag("slow")
     void nodeWhoseSeedIsWaiting_waitsTooAndGetsTheDataThroughIt() throws InterruptedException {
         GossipNode middle = start("middle", "old:7400");
         GossipNode last = start("last", "middle:7400");

@@ -25,6 +25,7 @@ import org.crdt4j.net.transport.TcpTransport;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -193,6 +194,7 @@ final class ReplicaGossipTest {
     }
 
     @Test
+    @Tag("slow")
     void lateJoiner_getsManyObjectsAndALargeOne() throws Exception {
         Replica a = replica(1, "a");
         for (int i = 0; i < 5000; i++) {

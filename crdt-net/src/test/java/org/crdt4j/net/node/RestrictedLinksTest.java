@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.house.Scale;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ final class RestrictedLinksTest {
 
     @Test
     void longFirstTransfer_isFetchedOnce() {
-        for (long seed = 0; seed < 3; seed++) {
+        for (long seed = 0; seed < Scale.inGate(3); seed++) {
             var cluster = withReplicas(seed);
             var office = cluster.mesh(3).get(0);
             write(office, 600, 10_000);

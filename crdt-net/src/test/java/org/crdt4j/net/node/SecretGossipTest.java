@@ -24,6 +24,7 @@ import org.crdt4j.net.transport.SecretTransport;
 import org.crdt4j.net.transport.Transport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -337,6 +338,7 @@ final class SecretGossipTest extends LiveNodes {
     }
 
     @Test
+    @Tag("slow")
     void withASecretAnyAddressWillDo_withoutOneOnlyLoopback() {
         assertThrows(
                 IllegalStateException.class,

@@ -166,6 +166,7 @@ final class SlowLinksTest {
     }
 
     @Test
+    @Tag("slow")
     void changes_areEverywhereSoonThoughLinksAreSlow() {
         List<Integer> measured = Pattern.compile("[:-]")
                 .splitAsStream(System.getProperty("crdt4j.links", "25:100-100"))

@@ -12,11 +12,13 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica of 0.5.0 does not wait for the events by which a keeper has taken the rights of an identity. */
+@Tag("slow")
 public final class OlderSuccessorTest {
     private static final long SUCCESSOR = 3;
 

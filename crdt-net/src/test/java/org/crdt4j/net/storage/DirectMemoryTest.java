@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service in a process that has a tenth of the direct memory which images made by buildpacks allow. */
-@Tag("long")
+@Tag("slow")
 @Timeout(300)
 final class DirectMemoryTest {
 

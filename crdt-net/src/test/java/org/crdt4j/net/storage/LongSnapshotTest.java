@@ -16,6 +16,7 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.SnapshotWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,7 @@ final class LongSnapshotTest {
     }
 
     @Test
+    @Tag("slow")
     void snapshotOfMoreThanTwoGibibytes_isKeptAndRead_andDamageIsFound() throws IOException {
         try (DurableStorage storage = open();
                 SnapshotWriter writer = storage.beginSnapshot()) {

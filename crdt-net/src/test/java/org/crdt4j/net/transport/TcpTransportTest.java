@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ final class TcpTransportTest extends TransportContract {
     }
 
     @Test
+    @Tag("slow")
     void insecure_listensEverywhere() throws Exception {
         try (Transport.Endpoint door = TcpTransport.insecure().bind(PeerAddress.parse("0.0.0.0:0"));
                 Transport.Connection near = TcpTransport.loopback()

@@ -18,8 +18,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -77,7 +79,7 @@ abstract class TransportContract {
     @Test
     void manyMegabytes_passThrough() throws Exception {
         Pair pair = pair();
-        byte[] sent = new byte[5_000_000];
+        byte[] sent = new byte[Scale.inGate(5_000_000)];
         new Random(3).nextBytes(sent);
         Future<?> writing = run(() -> {
             pair.near.write(sent, 0, sent.length);
@@ -88,6 +90,7 @@ abstract class TransportContract {
     }
 
     @Test
+    @Tag("slow")
     void writer_waitsForASlowReader() throws Exception {
         Pair pair = pair();
         // More than all buffers between the ends: if the writer did not wait, the bytes would pile up or get lost.

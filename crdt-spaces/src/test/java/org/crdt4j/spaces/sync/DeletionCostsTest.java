@@ -26,11 +26,13 @@ import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client that has missed deletions downloads only these, and what they leave behind stays in proportion. */
+@Tag("slow")
 final class DeletionCostsTest {
 
     private static final String SPACE = "tasks";

@@ -28,6 +28,7 @@ import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +50,7 @@ final class DownloadsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void aBrokenDownloadGoesOnAfterARestartAtAnotherServerAndAChange(boolean hasSmallObjects) {
         Server first = devices.server(database);
         Space space = first.space(SPACE);

@@ -25,6 +25,7 @@ import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.Space;
@@ -462,7 +463,7 @@ final class UploadRuleTest {
         long seed = 51;
         Random random = new Random(seed);
         Device device = ann;
-        for (int round = 0; round < 6; round++) {
+        for (int round = 0; round < Scale.inGate(6); round++) {
             device.goOffline("s");
             for (int step = 0; step < 30; step++) {
                 change(device.space("s"), random, random.nextInt(6) == 0 ? "secret" + step : "w" + step);

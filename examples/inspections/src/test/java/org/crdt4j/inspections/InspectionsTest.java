@@ -41,8 +41,8 @@ final class InspectionsTest {
     void twoVersionsOfTheApp_completeOneInspection() {
         Assumptions.assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         String database = "--spring.datasource.url=" + PostgresCluster.shared().newSchema();
-        try (var office =
-                SpringApplication.run(Office.class, database, "--server.port=0", "--logging.level.root=warn")) {
+        try (var office = SpringApplication.run(
+                Office.class, database, "--server.address=127.0.0.1", "--server.port=0", "--logging.level.root=warn")) {
             URI server = URI.create(
                     "ws://127.0.0.1:" + office.getEnvironment().getProperty("local.server.port") + "/spaces");
             Dispatcher dispatcher = office.getBean(Dispatcher.class);

@@ -344,8 +344,9 @@ class ShellTest {
         assertEquals(2, run(""));
         assertEquals(2, run("", "--name", "us", "--listen", "nowhere"));
         assertEquals(2, run("", "--name", "us", "--seeds", "localhost:1,b"));
-        assertEquals(2, run("", "--name", "us", "--seeds", "nowhere.invalid:1"));
-        assertTrue(err.toString().contains("the host nowhere.invalid cannot be found"), err.toString());
+        // The JDK refuses an address on an unknown interface without asking a resolver.
+        assertEquals(2, run("", "--name", "us", "--seeds", "[::1%nowhere]:1"));
+        assertTrue(err.toString().contains("the host ::1%nowhere cannot be found"), err.toString());
         assertEquals(
                 2,
                 run(

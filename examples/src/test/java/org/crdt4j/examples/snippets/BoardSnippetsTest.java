@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.UUID;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.testkit.RecordLaws;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A board with one list keeps a move to another column beside any other edit. */
+@Tag("slow")
 class BoardSnippetsTest {
 
     record Card(UUID id, String title, String column) {}

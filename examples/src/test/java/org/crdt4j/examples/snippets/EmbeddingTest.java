@@ -123,7 +123,7 @@ final class EmbeddingTest {
     }
 
     // snippet: embedding-jqwik
-    @Property(tries = 20)
+    @Property(tries = 20, seed = "1")
     void highScores_converge(@ForAll long seed) {
         var subject = Subject.of(
                 HighScore.TYPE,

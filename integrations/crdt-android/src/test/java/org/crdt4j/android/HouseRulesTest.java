@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
@@ -12,6 +13,7 @@ import org.crdt4j.house.CommonRules;
 
 /** The rules of this module. The tests of its store need Android's SQLite, and are in {@code checks/android}. */
 @AnalyzeClasses(packages = "org.crdt4j.android", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
 final class HouseRulesTest {
 
     /** The unit tests of an app run on a JVM, where the classes of Android only throw. */

@@ -30,6 +30,7 @@ import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.sync.Access;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** OkHttp and a real server on the loopback address. */
@@ -103,6 +104,7 @@ final class OkHttpNetworkTest {
     }
 
     @Test
+    @Tag("slow")
     void uploadThatBlocksForLongerThanOkHttpsTimeouts_arrives() {
         OkHttpClient impatient = new OkHttpClient.Builder()
                 .writeTimeout(Duration.ofMillis(1))
@@ -170,6 +172,7 @@ final class OkHttpNetworkTest {
     }
 
     @Test
+    @Tag("slow")
     void uploadAboveOkHttpsLimit_isDivided_althoughTheServerTakesIt() {
         MemoryStore file = new MemoryStore();
         CompletableFuture<String> token = new CompletableFuture<>();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+@Tag("slow")
 final class PostgresLawsTest {
     private final Fixtures fixtures = new Fixtures();
 
@@ -31,7 +32,6 @@ final class PostgresLawsTest {
         return laws(PostgresCluster.shared().newSchema(), config -> {});
     }
 
-    @Tag("slow")
     @TestFactory
     Stream<DynamicTest> serializablePoolWithoutAutoCommit() {
         return laws(PostgresCluster.shared().newSchema(), config -> {
@@ -40,13 +40,11 @@ final class PostgresLawsTest {
         });
     }
 
-    @Tag("slow")
     @TestFactory
     Stream<DynamicTest> poolOfOne() {
         return laws(PostgresCluster.shared().newSchema(), config -> config.setMaximumPoolSize(1));
     }
 
-    @Tag("slow")
     @TestFactory
     Stream<DynamicTest> pgBouncerInTransactionMode() {
         Assumptions.assumeTrue(PostgresCluster.hasPgBouncer(), "PgBouncer was NOT tested: it is not installed");

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
@@ -14,6 +15,7 @@ import org.crdt4j.house.Impurity;
 
 /** The rules of this module. Those that the modules share are shown to catch something in {@code crdt-core}. */
 @AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
 final class HouseRulesTest {
     static final String ROOT = "org.crdt4j.kafka";
 

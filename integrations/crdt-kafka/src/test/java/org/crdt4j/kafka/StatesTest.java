@@ -161,6 +161,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("slow")
     void shortLivedInstances_writeStates_andOnlyThenAreChangesDeleted() throws Exception {
         try (Admin admin = Admin.create(SharedBroker.properties())) {
             builder("a").open().close();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A server in a process with the 10 MB of direct memory that images made by buildpacks allow. */
-@Tag("long")
+@Tag("slow")
 @Timeout(300)
 final class DirectMemoryTest {
 

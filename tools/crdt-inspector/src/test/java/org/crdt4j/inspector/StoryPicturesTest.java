@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The pictures in {@code docs/pictures} match the current types. {@code -Dpictures=draw} regenerates them. */
+@Tag("slow")
 class StoryPicturesTest {
 
     private static final Path DOCS =

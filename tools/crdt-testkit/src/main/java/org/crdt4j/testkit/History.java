@@ -3,6 +3,7 @@ package org.crdt4j.testkit;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -61,9 +62,12 @@ public final class History<O> {
      * @param ends whether its first argument, which has seen the second, ends the effect of the second
      */
     public List<Event<O>> remaining(BiPredicate<Event<O>, Event<O>> ends) {
-        return survivors((event, seen) -> Stream.concat(
-                        seen.stream().filter(earlier -> !ends.test(event, earlier)), Stream.of(event))
-                .toList());
+        return survivors((event, seen) -> {
+            List<Event<O>> left = new ArrayList<>(seen);
+            left.removeIf(earlier -> ends.test(event, earlier));
+            left.add(event);
+            return left;
+        });
     }
 
     /**
@@ -86,12 +90,18 @@ public final class History<O> {
     }
 
     private List<Event<O>> at(BitSet indexes) {
-        return indexes.stream().mapToObj(all::get).toList();
+        List<Event<O>> events = new ArrayList<>(indexes.cardinality());
+        for (int index = indexes.nextSetBit(0); index >= 0; index = indexes.nextSetBit(index + 1)) {
+            events.add(all.get(index));
+        }
+        return Collections.unmodifiableList(events);
     }
 
     private static BitSet without(BitSet events, List<BitSet> ended) {
         BitSet left = (BitSet) events.clone();
-        events.stream().forEach(index -> left.andNot(ended.get(index)));
+        for (int index = events.nextSetBit(0); index >= 0; index = events.nextSetBit(index + 1)) {
+            left.andNot(ended.get(index));
+        }
         return left;
     }
 

@@ -32,6 +32,7 @@ import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The laws find each kind of fault in a model, and show a small example of it. */
@@ -75,6 +76,7 @@ final class RecordLawsTest {
             @MergeAs(Kind.REGISTER) List<String> lines) {}
 
     @Test
+    @Tag("slow")
     void constructorThatComparesTwoComponents_refusesAMerge_unlessTheRecordIsOneRegister() {
         for (Class<?> type : List.of(Span.class, Spans.class)) {
             LawViolation violation = violationOf(RecordLaws.of(type));

@@ -10,6 +10,7 @@ import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteOutput;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client that misbehaves takes limited memory, and the others go on. */
@@ -115,6 +116,7 @@ final class BadClientsTest {
     }
 
     @Test
+    @Tag("slow")
     void updateThatTakesQuadraticTime_isRefused_evenIfItWaitsFirst() {
         YEndpoint<String> usual = new YEndpoint<>(replica, (document, user) -> YAccess.WRITE);
         Browser forger = Browser.open(usual, "other", "eve");

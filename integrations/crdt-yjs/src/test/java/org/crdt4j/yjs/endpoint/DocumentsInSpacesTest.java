@@ -133,6 +133,7 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
+    @Tag("slow")
     void openDocuments_stopGrowingWellAboveTheBudget() {
         int budget = 1 << 20;
         Running small = processes.start(builder -> builder.memory(budget));
@@ -156,6 +157,7 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
+    @Tag("slow")
     void editorsThatLackMemory_areToldSo_andAreAskedAgainWhenThereIsRoom() {
         Running small = processes.start(builder -> builder.memory(1 << 20).patience(Duration.ofMillis(100)));
         YEditors editors = editors(small);

@@ -13,9 +13,11 @@ import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.yjs.RealYjs;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients with the real y-protocols at two nodes; some clients are slow, and messages are delayed. */
+@Tag("slow")
 final class YWebsocketTest {
 
     private static final byte[] NOTHING = {};
