@@ -21,13 +21,16 @@ final class UnreadFields {
         } else if (!owners.isEmpty()) {
             return otherKind(owners.get(0).advice(), owners.get(0).field(), field);
         }
-        String reason = "is absent in a document whose field '" + PrintableText.escape(field.name())
-                + "' belongs to no component. If it was renamed, declare that in a ClassHistory after inDocuments()."
-                + " If a newer version has added that field, ignore this";
         return policy.components().stream()
                 .filter(any -> mayHaveBeen(any, document, field))
                 .findFirst()
-                .flatMap(absent -> report(absent.advice(), "renamed", reason));
+                .flatMap(absent -> report(absent.advice(), "renamed", reasonOfRename(field)));
+    }
+
+    private static String reasonOfRename(Field field) {
+        return "is absent in a document whose field '" + PrintableText.escape(field.name())
+                + "' belongs to no component. If it was renamed, declare that in a ClassHistory after inDocuments()."
+                + " If a newer version has added that field, ignore this";
     }
 
     /** Like {@link #inRecord}, for an entry of a map. */
@@ -60,10 +63,10 @@ final class UnreadFields {
     private static boolean mayHaveBeen(Component component, Document document, Field field) {
         return component.field().kind() == field.kind()
                 && !component.isDeclaredAsAdded()
-                && !document.lacksDot()
-                && !document.showsDeletion()
                 && !component.field().isIn(List.of(document), component.storedNames())
-                && (field.kind() == Kind.DOCUMENT || component.field().findsValueIn(document, field));
+                && (field.kind() == Kind.DOCUMENT || component.field().findsValueIn(document, field))
+                && !document.lacksDot()
+                && !document.showsDeletion();
     }
 
     private static Optional<String> otherKind(Advice advice, FieldForm form, Field field) {

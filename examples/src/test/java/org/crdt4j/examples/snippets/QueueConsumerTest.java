@@ -20,6 +20,7 @@ import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.OpRemoveWinsSet;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.op.OpText;
+import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.Test;
 
 /** Runs the consumer of the page on operations with crashes, late joiners, and messages that are lost, repeated and reordered. */
@@ -116,6 +117,13 @@ final class QueueConsumerTest {
                 (text, step) -> text.length() > 3 && random.nextBoolean()
                         ? text.delete(text.length() / 2, text.length() / 2 + 2)
                         : text.insert(random.nextInt(text.length() + 1), step.toString()));
+    }
+
+    @Test
+    void tree_keepsItsShape() {
+        play(
+                MovableTree.<Integer, Integer>type(),
+                (tree, step) -> tree.contains(step - 3) ? tree.add(step, step - 3, step) : tree.addTop(step, step));
     }
 
     /** Checks that all consumers end with the value of a replica that gets every operation and never compacts, and returns that one. */
