@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
@@ -69,6 +70,9 @@ public final class Handover implements Upkeep {
     private final InternalSet<Turn> handedOver;
     private @Nullable HandoverNotes notes;
     private @Nullable FormerRights formerRights;
+
+    /* released when this replica adopts an identity; null until a thread waits for that */
+    private @Nullable CountDownLatch adoption;
 
     /* identities that this replica has never used, and no other will */
     private List<ReplicaId> unused = Collections.emptyList();
@@ -586,7 +590,10 @@ public final class Handover implements Upkeep {
             if (turn.waits()) {
                 update(set -> putDown(set, turns));
             }
-            replicaLock.lock.notifyAll();
+            if (adoption != null) {
+                adoption.countDown();
+                adoption = null;
+            }
         });
     }
 
@@ -622,12 +629,26 @@ public final class Handover implements Upkeep {
             return false;
         }
         long left = TimeUnit.NANOSECONDS.convert(timeout) - (state.settings().monotonicNanos() - start);
-        synchronized (replicaLock.lock) {
-            for (left = Math.min(left, LONGEST_WAIT_NANOS); left > 0 && isExpecting(); left -= ONE_WAIT_NANOS) {
-                TimeUnit.NANOSECONDS.timedWait(replicaLock.lock, ONE_WAIT_NANOS);
+        for (left = Math.min(left, LONGEST_WAIT_NANOS); left > 0; left -= ONE_WAIT_NANOS) {
+            Optional<CountDownLatch> expected = expectedAdoption();
+            if (expected.isEmpty()) {
+                break;
             }
+            expected.get().await(ONE_WAIT_NANOS, TimeUnit.NANOSECONDS);
         }
         return true;
+    }
+
+    private Optional<CountDownLatch> expectedAdoption() {
+        synchronized (replicaLock.lock) {
+            if (!isExpecting()) {
+                return Optional.empty();
+            }
+            if (adoption == null) {
+                adoption = new CountDownLatch(1);
+            }
+            return Optional.of(adoption);
+        }
     }
 
     private boolean isExpecting() {
