@@ -59,9 +59,10 @@ final class HouseRulesTest {
 
     /** The packages below {@code replica}, by rank. Each may use those of a lower rank; only {@code replica} itself and the host use the highest. */
     private static final Map<String, Integer> CONCERNS = Map.ofEntries(
+            Map.entry("lock", 0),
             Map.entry("message", 0),
             Map.entry("types", 0),
-            Map.entry("upkeep", 0),
+            Map.entry("upkeep", 1),
             Map.entry("compat", 1),
             Map.entry("store", 2),
             Map.entry("large", 3),

@@ -30,12 +30,12 @@ public final class Compaction {
 
     private final Automation automation;
     private final ReplicaCounters counters;
-    private final ReplicaLock replicaLock;
+    private final ReplicaLock lock;
 
-    Compaction(Automation automation, ReplicaCounters counters, ReplicaLock replicaLock) {
+    Compaction(Automation automation, ReplicaCounters counters, ReplicaLock lock) {
         this.counters = counters;
         this.automation = automation;
-        this.replicaLock = replicaLock;
+        this.lock = lock;
     }
 
     /**
@@ -52,10 +52,7 @@ public final class Compaction {
     public void watermark(String prefix, Instant watermark) {
         Objects.requireNonNull(prefix, "prefix");
         long millis = HybridTimestamp.of(watermark).millis();
-        replicaLock.changing(() -> {
-            automation.compactor().raiseWatermark(prefix, millis);
-            return millis;
-        });
+        lock.change(() -> automation.compactor().raiseWatermark(prefix, millis));
     }
 
     /**
@@ -65,43 +62,40 @@ public final class Compaction {
      * @return for how long each has been silent
      */
     public Map<ReplicaId, Duration> waitsFor() {
-        synchronized (replicaLock.lock) {
-            return Collections.unmodifiableMap(automation.compactor().awaited());
-        }
+        return lock.call(
+                () -> Collections.unmodifiableMap(automation.compactor().awaited()));
     }
 
     /** {@return how often an object has had a {@linkplain LateChange late change} since the replica was opened} */
     public long lateChanges() {
-        synchronized (replicaLock.lock) {
-            return counters.get(Metric.LATE_CHANGES);
-        }
+        return lock.call(() -> counters.get(Metric.LATE_CHANGES));
     }
 
     /** Returns a report for a peer that has announced its capabilities, if one is due. For a node. */
     @InternalApi
     public Optional<byte[]> report() {
-        return replicaLock.changing(
-                () -> automation.switchOn(false) ? automation.compactor().ask() : Optional.empty(), true);
+        return lock.maintaining(
+                () -> automation.switchOn(false) ? automation.compactor().ask() : Optional.empty());
     }
 
     /** Records that a peer of 0.1.0 or 0.2.0 is running. For a node. */
     @InternalApi
     public void heardOlder(ReplicaId peer) {
-        synchronized (replicaLock.lock) {
+        lock.run(() -> {
             if (automation.switchOn(false)) {
                 automation.compactor().heardOlder(peer);
             }
-        }
+        });
     }
 
     /** Records that a member has left for good. For a node. */
     @InternalApi
     public void left(ReplicaId member) {
-        synchronized (replicaLock.lock) {
+        lock.run(() -> {
             if (automation.switchOn(false)) {
                 automation.compactor().left(member);
             }
-        }
+        });
     }
 
     /** Does some portions of the work that is due, unless compaction is switched off. */
@@ -113,16 +107,16 @@ public final class Compaction {
 
     /** Ends the pass in progress and makes two more, since a type may note in one what it drops in the next. */
     void now() {
-        replicaLock.changing(() -> automation.switchOn(true));
+        lock.changing(() -> automation.switchOn(true));
         for (int pass = 0;
-                pass < 3 && replicaLock.changing(() -> automation.compactor().start());
+                pass < 3 && lock.changing(() -> automation.compactor().start());
                 pass++) {
             inPortions(Long.MAX_VALUE, () -> automation.compactor().proceed());
         }
     }
 
     private void inPortions(long most, BooleanSupplier portion) {
-        for (long done = 1; replicaLock.changing(portion::getAsBoolean, true) && done < most; done++) {
+        for (long done = 1; lock.maintaining(portion::getAsBoolean) && done < most; done++) {
             ReplicaLock.giveWay();
         }
     }

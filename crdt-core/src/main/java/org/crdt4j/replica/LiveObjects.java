@@ -55,7 +55,7 @@ final class LiveObjects implements ObjectAccess {
     private final ObjectStore objects;
     private final Visibility visibility;
     private final ForeignClasses classes;
-    private final ReplicaLock replicaLock;
+    private final ReplicaLock lock;
     private final Updates updates;
     private final Listeners listeners;
     private final ObjectLookup lookup;
@@ -71,7 +71,7 @@ final class LiveObjects implements ObjectAccess {
             ObjectStore objects,
             Visibility visibility,
             ForeignClasses classes,
-            ReplicaLock replicaLock,
+            ReplicaLock lock,
             Updates updates,
             Listeners listeners,
             ObjectLookup lookup,
@@ -81,7 +81,7 @@ final class LiveObjects implements ObjectAccess {
         this.objects = objects;
         this.visibility = visibility;
         this.classes = classes;
-        this.replicaLock = replicaLock;
+        this.lock = lock;
         this.updates = updates;
         this.listeners = listeners;
         this.lookup = lookup;
@@ -98,7 +98,7 @@ final class LiveObjects implements ObjectAccess {
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R ask(
             String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
-        if (replicaLock.isInside()) {
+        if (lock.isInside()) {
             return read(object, type, query);
         }
         ObjectEntry<?, ?, ?> entry = objects.peek(object, type.name());
@@ -112,7 +112,7 @@ final class LiveObjects implements ObjectAccess {
     public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R read(
             String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
         Objects.requireNonNull(query, "query");
-        return replicaLock.reading(() -> present(object, type).hold(query));
+        return lock.reading(() -> present(object, type).hold(query));
     }
 
     @Override
@@ -127,14 +127,14 @@ final class LiveObjects implements ObjectAccess {
     /** Answers without the replica's lock. Returns null if the object is absent or unreadable, or the caller holds that lock. */
     <T extends Crdt<D, C>, D extends Delta<D>, C, R> @Nullable R lookUpIfReadable(
             ReplicatedObject<T, D, C> object, Lookup<? super T, ?, R> query, Object key) {
-        ObjectEntry<T, D, C> entry = replicaLock.isInside() ? null : readable(object);
+        ObjectEntry<T, D, C> entry = lock.isInside() ? null : readable(object);
         return entry == null ? null : entry.lookUp(query, key, visibility);
     }
 
     /** Returns what the object of a handle has published; null if there is nothing, or the caller has to see its own transaction. */
     @Nullable
     Published published(ReplicatedObject<?, ?, ?> object) {
-        if (transaction != null && replicaLock.isInside()) {
+        if (transaction != null && lock.isInside()) {
             return null;
         }
         ObjectEntry<?, ?, ?> entry = object.recent;
@@ -172,12 +172,12 @@ final class LiveObjects implements ObjectAccess {
 
     private Object readAndPublish(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
         Function<Document, Object> reader = document -> query.apply(document, mapping);
-        if (replicaLock.isInside()) {
+        if (lock.isInside()) {
             return read(object.name(), Document.type(), reader);
         } else if (query != RecordQuery.READ && objects.peek(object.name()) == null) {
             return reader.apply(objects.prepare(object.name(), Document.type()).crdt()); // this builds no record
         }
-        return replicaLock.reading(() -> {
+        return lock.reading(() -> {
             ObjectEntry<Document, ?, ?> entry = entry(object).as(Document.type());
             List<ClassLayout> layouts = classes.all();
             Object result = entry.hold(reader);
@@ -200,7 +200,7 @@ final class LiveObjects implements ObjectAccess {
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             ReplicatedObject<T, D, C> object, Consumer<? super T> mutators) {
         Objects.requireNonNull(mutators, "mutators");
-        replicaLock.changing(() -> {
+        lock.changing(() -> {
             updates.update(entry(object), mutators);
             return finishUpdate();
         });
@@ -215,7 +215,7 @@ final class LiveObjects implements ObjectAccess {
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
             ReplicatedObject<T, D, C> object, Mutator<T, D> mutator) {
-        replicaLock.changing(() -> {
+        lock.changing(() -> {
             updates.updateSmall(entry(object), mutator);
             return finishUpdate();
         });
@@ -235,7 +235,7 @@ final class LiveObjects implements ObjectAccess {
 
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(String object, CrdtType<T, D, C> type) {
-        replicaLock.changing(() -> {
+        lock.changing(() -> {
             updates.delete(lookup.entry(object, type));
             return finishUpdate();
         });
@@ -249,13 +249,11 @@ final class LiveObjects implements ObjectAccess {
     /** Like the other form, but checks the names of the objects first. */
     void update(Consumer<? super Transaction> changes, Consumer<String> names) {
         Objects.requireNonNull(changes, "changes");
-        replicaLock.changing(() -> {
+        lock.changing(() -> {
             Draft made = lookup.begin();
             transaction = made;
             try {
-                updates.update(
-                        made,
-                        draft -> changes.accept(new Transaction(draft, replicaLock.lock, lookup, names, members)));
+                updates.update(made, draft -> changes.accept(new Transaction(draft, lock, lookup, names, members)));
             } finally {
                 transaction = null;
                 if (made.hasNewTypes()) {
@@ -267,12 +265,12 @@ final class LiveObjects implements ObjectAccess {
     }
 
     boolean isInside() {
-        return replicaLock.isInside();
+        return lock.isInside();
     }
 
     /** Returns a page of the names of the objects that are not empty. */
     List<String> names(String prefix, String after, int limit) {
-        return replicaLock.reading(() -> objects.startingWith(prefix, after)
+        return lock.reading(() -> objects.startingWith(prefix, after)
                 .filter(entry -> entry.isListed() && !entry.name().equals(after))
                 .map(ObjectEntry::name)
                 .distinct()
@@ -283,7 +281,7 @@ final class LiveObjects implements ObjectAccess {
     /** Returns the value of an object of any type, in its plain form. Values are immutable, so they are converted without the lock. */
     Optional<Object> plainValue(String object) {
         ObjectNames.check(object);
-        Optional<Object> value = replicaLock.reading(() -> {
+        Optional<Object> value = lock.reading(() -> {
             ObjectEntry<?, ?, ?> written = transaction == null ? null : transaction.find(object);
             if (written != null) {
                 return written.isEmpty() || hasOnlyMarks(written)
@@ -315,8 +313,8 @@ final class LiveObjects implements ObjectAccess {
 
     /** Records a type that is used here, and decodes the objects that were unreadable without it. */
     void know(CrdtType<?, ?, ?> type) {
-        if (lookup.isNewTo(type) && replicaLock.isOpen()) {
-            replicaLock.changing(this::readAll);
+        if (lookup.isNewTo(type) && lock.isOpen()) {
+            lock.changing(this::readAll);
         }
     }
 
@@ -338,7 +336,7 @@ final class LiveObjects implements ObjectAccess {
             CrdtType<T, D, C> type,
             @Nullable Consumer<Object> first,
             Consumer<ObjectChange<Object>> listener) {
-        return replicaLock.changing(() -> listeners.add(lookup.entry(object, type), first, listener));
+        return lock.changing(() -> listeners.add(lookup.entry(object, type), first, listener));
     }
 
     /** Adds a listener of an object or a prefix. */
@@ -346,7 +344,7 @@ final class LiveObjects implements ObjectAccess {
             Listeners.Interest interest, @Nullable Consumer<Object> first, Consumer<ObjectChange<Object>> listener) {
         CrdtType<?, ?, ?> type = interest.type();
         return type == null
-                ? replicaLock.changing(() -> listeners.add(interest.name(), first, Listeners.untyped(listener)))
+                ? lock.changing(() -> listeners.add(interest.name(), first, Listeners.untyped(listener)))
                 : subscribe(interest.name(), type, first, listener);
     }
 
@@ -355,7 +353,7 @@ final class LiveObjects implements ObjectAccess {
      * as the listeners then know them.
      */
     void afterListeners(Listeners.Interest interest, Consumer<List<ObjectImage<?, ?, ?>>> action) {
-        replicaLock.calling(() -> listeners.afterCalls(interest, action));
+        lock.calling(() -> listeners.afterCalls(interest, action));
     }
 
     /**
@@ -364,21 +362,21 @@ final class LiveObjects implements ObjectAccess {
      */
     Subscription takeOver(
             Listeners.Interest interest, List<ObjectImage<?, ?, ?>> known, Consumer<ObjectChange<Object>> listener) {
-        return replicaLock.changing(() -> listeners.goOn(interest, known, listener), true);
+        return lock.maintaining(() -> listeners.goOn(interest, known, listener));
     }
 
     boolean isOpen() {
-        return replicaLock.isOpen();
+        return lock.isOpen();
     }
 
     /** Closes a subscription on another thread, for a caller that must not wait for the lock of this replica. */
     void closeLater(Subscription subscription) {
-        replicaLock.calls.runLater(subscription::close);
+        lock.calls.runLater(subscription::close);
     }
 
     /** Returns the states of all readable objects of the application. */
     List<ObjectImage<?, ?, ?>> images() {
-        return replicaLock.reading(() -> listeners.images(new Listeners.Interest("", null)));
+        return lock.reading(() -> listeners.images(new Listeners.Interest("", null)));
     }
 
     /** Gives the objects with some names the content and the clocks that they have in another store. The caller holds the lock. */
@@ -408,7 +406,7 @@ final class LiveObjects implements ObjectAccess {
 
     /** Removes what the objects keep of content that is no longer visible. */
     void removeTraces() {
-        replicaLock.changing(() -> {
+        lock.changing(() -> {
             for (ObjectEntry<?, ?, ?> entry : objects.startingWith("").toList()) {
                 if (entry instanceof DottedEntry<?, ?, ?> dotted) {
                     removeTracesOf(dotted);

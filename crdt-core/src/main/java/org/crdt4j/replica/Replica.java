@@ -114,8 +114,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     private final String name;
     private final Journal journal;
-    private final ReplicaLock replicaLock;
-    private final Object lock;
+    private final ReplicaLock lock;
+
     private final ReplicaState state;
     private final Waiters waiters;
     private final Listeners listeners;
@@ -148,31 +148,31 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         ReplicaSettings settings = builder.settings();
         state = new ReplicaState(id, settings);
         assemblies = new Assemblies(settings.batchLimits(), settings.secret());
-        journal = new Journal(builder.storage, state, assemblies);
+        lock = new ReplicaLock(
+                name, created -> new Journal(builder.storage, state, assemblies, created), builder::callbacks);
+        journal = lock.journal;
         unconfirmed = new UnconfirmedEvents(state, journal);
-        replicaLock = new ReplicaLock(name, journal, builder.callbacks(journal::isForced));
-        lock = replicaLock.lock;
-        waiters = new Waiters(state.beyond(), replicaLock);
+        waiters = new Waiters(state.beyond(), lock);
         listeners = newListeners();
 
         KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
         unreadable = new UnreadableObjects(name, state, types);
-        conflicts = new TypeConflicts(name, state, replicaLock.calls);
+        conflicts = new TypeConflicts(name, state, lock.calls);
 
         /* changes of the application */
         lookup = new ObjectLookup(settings, state.identity(), state.objects(), state.valueChecks(), unreadable);
-        updates = new Updates(state, replicaLock, () -> protocol().replies.digest(false), journal, listeners);
+        updates = new Updates(state, lock, () -> protocol().replies.digest(false), journal, listeners);
 
         /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
         clock = new ClockCorrection(name, state, updates, lookup);
         Retention retention =
                 new Retention(state, time, builder.retention, () -> unconfirmed.existBefore(Long.MAX_VALUE));
         retirement = new RetirementCoordinator(
-                state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
+                state, unconfirmed, lock, waiters, updates, journal, time, builder.identities);
         automation = newAutomation(builder);
         succession = new Succession(retirement, automation);
         RightsRequests rights =
-                new RightsRequests(state, replicaLock, updates, time, retirement.handover()::lend, succession::hasData);
+                new RightsRequests(state, lock, updates, time, retirement.handover()::lend, succession::hasData);
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
         ForgetAfter forgetting = builder.forgetting();
         long notesKeptMillis = forgetting == null ? Long.MAX_VALUE : forgetting.millis();
@@ -189,12 +189,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         mending = new Mending(state, updates, listeners);
         Upkeep lateChanges = builder.role == Role.COPY
                 ? Upkeep.NONE
-                : new LateChanges(name, state, replicaLock.calls, builder.lateChangeListeners);
+                : new LateChanges(name, state, lock.calls, builder.lateChangeListeners);
         TraceWarning traceWarning = newTraceWarning(builder);
         Upkeep unattended = builder.role == Role.INDEPENDENT
                 ? new Unattended(state, journal, time, retention, automation, traceWarning)
                 : Upkeep.NONE;
         upkeep = Upkeep.inOrder(
+                lock,
                 clock,
                 expiry,
                 reclaiming,
@@ -209,12 +210,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 mending,
                 unattended,
                 journal);
-        Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, lateChanges, unattended, journal);
+        Upkeep ofWrites = Upkeep.inOrder(lock, clock, conflicts, lateChanges, unattended, journal);
         objects = new LiveObjects(
                 state.objects(),
                 state.visibility(),
                 state.foreignClasses(),
-                replicaLock,
+                lock,
                 updates,
                 listeners,
                 lookup,
@@ -226,6 +227,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         expiry.opened(builder.maxSkew);
         state.takeLateChanges(); // they were reported when they arrived
         upkeep.afterOpening();
+        lock.opened();
         journal.snapshots.opened();
     }
 
@@ -241,10 +243,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         boolean hasListeners;
 
         Protocol() {
-            replies = new Replies(state, lock, replicaLock::checkReady, journal::force, unconfirmed::noteAnswer);
+            replies = new Replies(state, lock, lock::checkReady, journal::force, unconfirmed::noteAnswer);
 
             reconciliation = new Reconciliation(
-                    state, replies, updates, unreadable.types()::find, lookup, explanations(), replicaLock.calls);
+                    state, replies, updates, unreadable.types()::find, lookup, explanations(), lock.calls);
             introductions = new Introductions(
                     name, state.identity(), state.received(), state.counters(), replies, journal::keepClasses);
             synchronizer = new Synchronizer(
@@ -257,7 +259,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                     reconciliation);
 
             refusedHere = new RefusedHere(state, replies);
-            refusedByPeers = new RefusedByPeers(name, state.identity(), state.counters(), replicaLock.calls);
+            refusedByPeers = new RefusedByPeers(name, state.identity(), state.counters(), lock.calls);
             reception = new Reception(
                     state.visibility(),
                     state.counters(),
@@ -275,8 +277,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         }
     }
 
-    /* callers hold the lock */
     private Protocol protocol() {
+        lock.assertHeld();
         if (protocol == null) {
             protocol = new Protocol();
         }
@@ -284,14 +286,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     private Protocol listenedTo() {
-        synchronized (lock) {
+        return lock.call(() -> {
             protocol().hasListeners = true;
             return protocol();
-        }
+        });
     }
 
     private Incoming.Decoder decoder() {
-        return new Incoming.Decoder(state.settings(), assemblies, replicaLock);
+        return new Incoming.Decoder(state.settings(), assemblies, lock);
     }
 
     private Explanations explanations() {
@@ -328,7 +330,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     private Listeners newListeners() {
         Backlog backlog = new Backlog(state.settings(), state.identity());
-        return new Listeners(state.objects(), state.beyond(), state.visibility(), backlog, lock, replicaLock.calls);
+        return new Listeners(state.objects(), state.beyond(), state.visibility(), backlog, lock, lock.calls);
     }
 
     private void restore(Storage storage) {
@@ -384,11 +386,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @return the names, sorted
      */
     public Set<String> names() {
-        synchronized (lock) {
+        return lock.call(() -> {
             Set<String> names = new TreeSet<>();
             state.objects().forEachVisible(entry -> names.add(entry.name()));
             return names;
-        }
+        });
     }
 
     /**
@@ -477,9 +479,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * #readToken}.
      */
     public VersionVector version() {
-        synchronized (lock) {
-            return state.received().shortVersion();
-        }
+        return lock.call(() -> state.received().shortVersion());
     }
 
     @Override
@@ -496,9 +496,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     @Override
     public ReadToken readToken() {
-        synchronized (lock) {
-            return new ReadToken(state.beyond().token());
-        }
+        return lock.call(() -> new ReadToken(state.beyond().token()));
     }
 
     @Override
@@ -519,12 +517,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         if (automation.ridesOnDigests()) {
             compaction().advance();
         }
-        return replicaLock.changing(
-                () -> {
-                    upkeep.beforeDigest();
-                    return protocol().introductions.opening(automation.wantsIntroduction());
-                },
-                true);
+        return lock.maintaining(() -> {
+            upkeep.beforeDigest();
+            return protocol().introductions.opening(automation.wantsIntroduction());
+        });
     }
 
     /**
@@ -536,14 +532,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public Reaction receive(byte[] message) {
         Incoming opened = decoder().decode(message);
         compactBefore(opened);
-        return replicaLock.changing(() -> protocol().reception.receive(opened), true);
+        return lock.receiving(() -> protocol().reception.receive(opened));
     }
 
     @Override
     public List<Reaction> receiveAll(List<byte[]> messages) {
         List<Incoming> opened = decoder().decodeAll(messages);
         opened.forEach(this::compactBefore);
-        return replicaLock.changing(() -> protocol().reception.receiveAll(opened), true);
+        return lock.receiving(() -> protocol().reception.receiveAll(opened));
     }
 
     @Override
@@ -554,7 +550,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /* the state, since single changes do not show the importer the order of a text */
     private void exportTo(Path file, ClassLayouts classes) {
         List<byte[]> notices = new ArrayList<>();
-        Replies replies = replicaLock.changing(() -> {
+        Replies replies = lock.changing(() -> {
             notices.addAll(protocol().refusedHere.noticesFor(prepare(VersionVector.empty())));
             return protocol().replies;
         });
@@ -583,14 +579,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     private <R> R importing(Supplier<R> reception) {
-        return replicaLock.changing(() -> mending.importing(reception), true);
+        return lock.receiving(() -> mending.importing(reception));
     }
 
     private void imported(VersionVector before) {
-        replicaLock.changing(() -> {
+        lock.change(() -> {
             VersionVector known = state.received().complete(before);
             expiry.imported(state.history().index().since(known), known);
-            return known;
         });
     }
 
@@ -603,14 +598,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     @Override
     public byte[] capabilities() {
-        synchronized (lock) {
-            return protocol().introductions.announce();
-        }
+        return lock.call(() -> protocol().introductions.announce());
     }
 
     @Override
     public Optional<byte[]> audit() {
-        return replicaLock.changing(() -> protocol().reconciliation.audit(), true);
+        return lock.maintaining(() -> protocol().reconciliation.audit());
     }
 
     @Override
@@ -618,16 +611,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         if (automation.ridesOnDeltas()) {
             compaction().advance();
         }
-        return replicaLock.changing(() -> deltasUnderLock(seen, bytes -> true).orElseThrow());
+        return lock.changing(() -> deltasUnderLock(seen, bytes -> true).orElseThrow());
     }
 
     @Override
     public List<byte[]> checkedDeltasSince(VersionVector seen) {
         Iterator<byte[]> deltas = deltasSince(seen).iterator();
         List<byte[]> enclosed = new ArrayList<>();
-        synchronized (lock) {
-            protocol().introductions.enclosing(deltas, false).forEachRemaining(enclosed::add);
-        }
+        lock.run(() -> protocol().introductions.enclosing(deltas, false).forEachRemaining(enclosed::add));
         return enclosed;
     }
 
@@ -648,7 +639,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     @Override
     public Iterator<byte[]> messagesSince(VersionVector seen) {
-        return replicaLock.changing(() -> protocol().replies.whole(prepare(seen)));
+        return lock.changing(() -> protocol().replies.whole(prepare(seen)));
     }
 
     /* makes the replica ready to answer, and returns the complete version */
@@ -689,7 +680,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @param listener receives the changes; called outside of any lock; exceptions are counted and have no other effect
      */
     public Subscription onChange(String prefix, Consumer<? super ObjectChange<?>> listener) {
-        return replicaLock.changing(() -> listeners.add(prefix, null, listener));
+        return lock.changing(() -> listeners.add(prefix, null, listener));
     }
 
     /**
@@ -702,7 +693,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public Subscription onChange(
             String prefix, Consumer<? super Map<String, Object>> first, Consumer<? super ObjectChange<?>> listener) {
         Objects.requireNonNull(first, "first");
-        return replicaLock.changing(() -> listeners.add(prefix, first, listener));
+        return lock.changing(() -> listeners.add(prefix, first, listener));
     }
 
     @Override
@@ -723,20 +714,20 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * records stay
      */
     public void checkpoint() {
-        synchronized (lock) {
-            replicaLock.checkReady();
+        lock.run(() -> {
+            lock.checkReady();
             upkeep.beforeCheckpoint();
-        }
-        journal.snapshots.writeNew(replicaLock::checkReady);
+        });
+        journal.snapshots.writeNew(lock::checkReady);
     }
 
     /** Writes a portion of a snapshot; returns whether it is complete. For tests. */
     boolean advanceCheckpoint() {
         journal.workAll();
-        synchronized (lock) {
-            replicaLock.checkReady();
+        return lock.call(() -> {
+            lock.checkReady();
             return journal.advance();
-        }
+        });
     }
 
     /**
@@ -748,30 +739,27 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public void compact() {
         compaction().now();
-        replicaLock.changing(() -> {
-            upkeep.beforeDigest();
-            return name;
-        });
+        lock.change(upkeep::beforeDigest);
     }
 
     /** {@return the watermarks of compaction, and the replicas that it waits for} */
     public Compaction compaction() {
-        return new Compaction(automation, state.counters(), replicaLock);
+        return new Compaction(automation, state.counters(), lock);
     }
 
     /** Runs a query that only reads, and sees all objects in one state. It waits for running changes and blocks new ones. */
     @InternalApi
     public <R> R readTogether(Supplier<R> query) {
-        return replicaLock.reading(query);
+        return lock.reading(query);
     }
 
     /** Compacts all objects at once, for a host that knows what its replicas have. Makes no event. */
     @InternalApi
     public void compact(Stability stability) {
-        synchronized (lock) {
-            replicaLock.checkReady();
+        lock.run(() -> {
+            lock.checkReady();
             automation.compactor().compact(stability);
-        }
+        });
     }
 
     /**
@@ -783,10 +771,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public boolean compact(Collection<VersionVector> versions) {
         versions.forEach(version -> Objects.requireNonNull(version, "version"));
-        synchronized (lock) {
-            replicaLock.checkReady();
+        return lock.call(() -> {
+            lock.checkReady();
             return automation.compactor().compact(versions);
-        }
+        });
     }
 
     /**
@@ -800,13 +788,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public void expire() {
         boolean isLeft = true;
         while (isLeft) {
-            isLeft = replicaLock.changing(
-                    () -> {
-                        boolean more = expiry.expireNow();
-                        objects.finishUpdate();
-                        return more;
-                    },
-                    true);
+            isLeft = lock.maintaining(() -> {
+                boolean more = expiry.expireNow();
+                objects.finishUpdate();
+                return more;
+            });
         }
     }
 
@@ -814,15 +800,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @InternalApi
     public void tick() {
         try {
-            replicaLock.changing(
-                    () -> {
-                        upkeep.onTick();
-                        return objects.finishUpdate();
-                    },
-                    true);
+            lock.maintaining(() -> {
+                upkeep.onTick();
+                return objects.finishUpdate();
+            });
             compaction().advance();
         } catch (IllegalStateException failure) {
-            if (replicaLock.isOpen()) {
+            if (lock.isOpen()) {
                 throw failure;
             }
         }
@@ -840,7 +824,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public void retire(ReplicaId gone) {
         Objects.requireNonNull(gone, "gone");
-        replicaLock.changing(() -> {
+        lock.changing(() -> {
             for (ReplicaId identity : succession.members().endedWith(gone)) {
                 retirement.retire(identity);
                 automation.compactor().absent(identity);
@@ -865,7 +849,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Map<String, BigInteger> reclaimRights(ReplicaId gone) {
         Objects.requireNonNull(gone, "gone");
-        return replicaLock.changing(() -> {
+        return lock.changing(() -> {
             Map<String, BigInteger> taken =
                     reclaiming.reclaim(succession.members().endedWith(gone));
             objects.finishUpdate();
@@ -880,23 +864,17 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /** {@return the current statistics of this replica} */
     public ReplicaStats stats() {
-        synchronized (lock) {
-            return ReplicaStats.of(state, replicaLock.calls.failures(), waiters.count(), journal.hasFailed());
-        }
+        return lock.call(() -> ReplicaStats.of(state, lock.calls.failures(), waiters.count(), journal.hasFailed()));
     }
 
     /** {@return the objects that cannot be read until a class or type is registered, with what is missing; they are kept and forwarded} */
     public List<Refusal> unreadable() {
-        synchronized (lock) {
-            return unreadable.refusals();
-        }
+        return lock.call(() -> unreadable.refusals());
     }
 
     /** {@return the names that replicas have created with different types, sorted; replicas with the same events return the same} */
     public List<TypeConflict> typeConflicts() {
-        synchronized (lock) {
-            return conflicts.all();
-        }
+        return lock.call(() -> conflicts.all());
     }
 
     /**
@@ -907,12 +885,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Subscription onTypeConflict(Consumer<? super TypeConflict> listener) {
         Objects.requireNonNull(listener, "listener");
-        return replicaLock.changing(() -> conflicts.add(listener));
+        return lock.changing(() -> conflicts.add(listener));
     }
 
     /** {@return the threads that call the listeners, and whether they keep up} */
     public ListenerCalls listenerCalls() {
-        return new ListenerCalls(replicaLock.calls);
+        return new ListenerCalls(lock.calls);
     }
 
     /**
@@ -931,9 +909,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @return the received and expected objects; empty if at most a thousand are in transit
      */
     public Optional<CatchUp> catchUp() {
-        synchronized (lock) {
-            return protocol == null ? Optional.empty() : protocol.synchronizer.catchUp();
-        }
+        return lock.call(() -> protocol == null ? Optional.empty() : protocol.synchronizer.catchUp());
     }
 
     /**
@@ -945,7 +921,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Optional<Explanation> explain(String name) {
         ObjectNames.check(name);
-        return replicaLock.reading(
+        return lock.reading(
                 () -> state.objects().find(name).filter(ObjectEntry::isUsed).map(explanations()::of));
     }
 
@@ -955,17 +931,17 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     @InternalApi
     public void trim() {
-        synchronized (lock) {
+        lock.run(() -> {
             if (protocol != null && !protocol.hasListeners && protocol.synchronizer.isIdle()) {
                 protocol = null;
             }
-        }
+        });
     }
 
     /** Completes a snapshot that is due, and closes the storage. Handles can still be read. Closing twice has no effect. */
     @Override
     public void close() {
-        replicaLock.close(() -> {
+        lock.close(() -> {
             upkeep.beforeClose();
             waiters.wakeAll();
             objects.closeListeners.close();
@@ -981,28 +957,22 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /** {@return whether the calling thread can change the replica} */
     @InternalApi
     public boolean isOpen() {
-        return replicaLock.isOpen();
+        return lock.isOpen();
     }
 
     /** {@return the read token, or nothing while peers may know other events under its numbers, as after a restored backup} */
     @InternalApi
     public Optional<ReadToken> unambiguousToken() {
-        synchronized (lock) {
-            return unconfirmed.existBefore(Long.MAX_VALUE) ? Optional.empty() : Optional.of(readToken());
-        }
+        return lock.call(() -> unconfirmed.existBefore(Long.MAX_VALUE) ? Optional.empty() : Optional.of(readToken()));
     }
 
     /** {@return whether this replica is open and has the events of a peer's token, also in its storage if it has one} */
     @InternalApi
     public boolean hasStored(ReadToken token) {
-        synchronized (lock) {
-            if (!replicaLock.isOpen()
-                    || !state.beyond().reflects(token.events)
-                    || unconfirmed.existBefore(token.upTo().get(state.id()) + 1)) {
-                return false;
-            }
-        }
-        return journal.isForced();
+        boolean hasEvents = lock.call(() -> lock.isOpen()
+                && state.beyond().reflects(token.events)
+                && !unconfirmed.existBefore(token.upTo().get(state.id()) + 1));
+        return hasEvents && journal.isForced();
     }
 
     /** {@return the inner parts, for the code that hosts replicas} */
@@ -1021,7 +991,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
         @Override
         public ReplicaLock lock() {
-            return replicaLock;
+            return lock;
         }
 
         @Override
@@ -1126,10 +1096,5 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /** Returns the state, for tests. */
     ReplicaState state() {
         return state;
-    }
-
-    /** Returns the monitor that guards the state, for tests. */
-    Object monitor() {
-        return lock;
     }
 }

@@ -13,6 +13,7 @@ import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Draft;
 import org.crdt4j.replica.write.ObjectLookup;
+import org.crdt4j.replica.write.ReplicaLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Transaction implements ReplicaObjects {
 
     private final Draft draft;
-    private final Object lock;
+    private final ReplicaLock lock;
     private final ObjectLookup lookup;
     private final Consumer<String> names;
     private final Supplier<MemberIdentities> members;
@@ -39,7 +40,11 @@ public final class Transaction implements ReplicaObjects {
 
     /** Creates a transaction that passes on the name of each object that it uses. */
     Transaction(
-            Draft draft, Object lock, ObjectLookup lookup, Consumer<String> names, Supplier<MemberIdentities> members) {
+            Draft draft,
+            ReplicaLock lock,
+            ObjectLookup lookup,
+            Consumer<String> names,
+            Supplier<MemberIdentities> members) {
         this.draft = draft;
         this.lock = lock;
         this.lookup = lookup;
@@ -50,13 +55,19 @@ public final class Transaction implements ReplicaObjects {
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> ReplicatedObject<T, D, C> object(
             String object, CrdtType<T, D, C> type) {
-        synchronized (lock) {
-            draft.checkGoingOn();
-        }
+        checkThread();
+        draft.checkGoingOn();
         ObjectNames.check(object);
         names.accept(object);
         draft.know(Objects.requireNonNull(type, "type"));
         return new ReplicatedObject<>(access, object, type);
+    }
+
+    /* The thread of the update holds the lock. Any other one gets it when the transaction has ended, and is refused. */
+    private void checkThread() {
+        if (!lock.isInside()) {
+            lock.run(draft::checkGoingOn);
+        }
     }
 
     private final class Access implements ObjectAccess {
@@ -70,18 +81,16 @@ public final class Transaction implements ReplicaObjects {
         public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R read(
                 String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
             Objects.requireNonNull(query, "query");
-            synchronized (lock) {
-                return draft.read(object, type, query);
-            }
+            checkThread();
+            return draft.read(object, type, query);
         }
 
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
                 ReplicatedObject<T, D, C> object, Consumer<? super T> mutators) {
             Objects.requireNonNull(mutators, "mutators");
-            synchronized (lock) {
-                draft.update(object.name(), object.type(), mutators);
-            }
+            checkThread();
+            draft.update(object.name(), object.type(), mutators);
         }
 
         @Override
@@ -92,9 +101,8 @@ public final class Transaction implements ReplicaObjects {
 
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(String object, CrdtType<T, D, C> type) {
-            synchronized (lock) {
-                draft.delete(object, type);
-            }
+            checkThread();
+            draft.delete(object, type);
         }
 
         @Override

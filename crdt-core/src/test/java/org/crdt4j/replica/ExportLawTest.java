@@ -73,8 +73,8 @@ final class ExportLawTest {
 
         exporter.messagesSince(VersionVector.empty()).forEachRemaining(expected::receive);
         List<byte[]> export = new ArrayList<>();
-        Export.write(new Replies(exporter.state(), exporter.monitor(), () -> {}, () -> {}, () -> {}), message -> {
-            assertFalse(Thread.holdsLock(exporter.monitor()));
+        Export.write(new Replies(exporter.state(), exporter.parts().lock(), () -> {}, () -> {}, () -> {}), message -> {
+            assertFalse(exporter.parts().lock().isHeld());
             export.add(message);
             act(random.nextInt(12));
         });

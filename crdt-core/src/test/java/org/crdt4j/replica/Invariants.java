@@ -19,9 +19,7 @@ final class Invariants {
     private Invariants() {}
 
     static void check(Replica replica) {
-        synchronized (replica.monitor()) {
-            check(replica.state());
-        }
+        replica.parts().lock().run(() -> check(replica.state()));
     }
 
     /** Returns the events that are reflected on an object, including those that a peer had seen when it dropped the object. */

@@ -4,6 +4,7 @@ package org.crdt4j.replica.exchange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.large.Assemblies;
@@ -42,7 +43,7 @@ public final class Incoming {
     }
 
     /** Prepares the messages of one replica. Thread-safe. */
-    public record Decoder(ReplicaSettings settings, Assemblies assemblies, ReplicaLock replicaLock) {
+    public record Decoder(ReplicaSettings settings, Assemblies assemblies, ReplicaLock lock) {
 
         /** Decodes a message, and unites a piece of a large object with the earlier pieces. */
         public Incoming decode(byte[] bytes) {
@@ -81,13 +82,10 @@ public final class Incoming {
         }
 
         private void unite(Message.Piece piece) {
-            Assemblies.Open<?, ?, ?> row;
-            synchronized (replicaLock.lock) {
-                row = replicaLock.isOpen() ? assemblies.begun(piece).orElse(null) : null;
-            }
-            if (row != null) {
-                row.unite(piece, settings.codec(), settings.clock().latestAcceptable());
-            }
+            Optional<Assemblies.Open<?, ?, ?>> begun =
+                    lock.call(() -> lock.isOpen() ? assemblies.begun(piece) : Optional.empty());
+            begun.ifPresent(
+                    row -> row.unite(piece, settings.codec(), settings.clock().latestAcceptable()));
         }
     }
 

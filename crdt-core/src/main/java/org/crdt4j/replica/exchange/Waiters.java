@@ -20,24 +20,20 @@ public final class Waiters {
     private record Waiter(Token wanted, Runnable over) {}
 
     private final EventsBeyond beyond;
-    private final ReplicaLock replicaLock;
+    private final ReplicaLock lock;
     private List<Waiter> waiting = Collections.emptyList();
 
-    public Waiters(EventsBeyond beyond, ReplicaLock replicaLock) {
+    public Waiters(EventsBeyond beyond, ReplicaLock lock) {
         this.beyond = beyond;
-        this.replicaLock = replicaLock;
+        this.lock = lock;
     }
 
     /** Waits until the events are reflected; returns whether that happened in time. Must be called without the lock. */
     public boolean await(Token wanted, Duration timeout) throws InterruptedException {
         var latch = new CountDownLatch(1);
         var waiter = new Waiter(wanted, latch::countDown);
-        synchronized (replicaLock.lock) {
-            if (hasSeen(wanted)) {
-                return true;
-            }
-            waiting = OnDemand.list(waiting);
-            waiting.add(waiter);
+        if (!addUnlessSeen(waiter)) {
+            return true;
         }
         boolean over = false;
         try {
@@ -45,28 +41,20 @@ public final class Waiters {
         } finally {
             remove(waiter);
         }
-        synchronized (replicaLock.lock) {
-            return over && hasSeen(wanted);
-        }
+        return over && lock.call(() -> hasSeen(wanted));
     }
 
     /** Like {@link #await}, without blocking: the future completes on a thread of the common pool, without the lock. */
     public CompletableFuture<Boolean> awaitAsync(Token wanted, Duration timeout) {
         var over = new CompletableFuture<Boolean>();
         var waiter = new Waiter(wanted, () -> over.complete(true));
-        synchronized (replicaLock.lock) {
-            if (hasSeen(wanted)) {
-                return CompletableFuture.completedFuture(true);
-            }
-            waiting = OnDemand.list(waiting);
-            waiting.add(waiter);
+        if (!addUnlessSeen(waiter)) {
+            return CompletableFuture.completedFuture(true);
         }
         CompletableFuture<Boolean> seen = Delays.completeOnTimeout(over, false, timeout)
                 .thenApplyAsync(inTime -> {
                     remove(waiter);
-                    synchronized (replicaLock.lock) {
-                        return inTime && hasSeen(wanted);
-                    }
+                    return lock.call(() -> inTime && hasSeen(wanted));
                 });
         var unused = seen.whenComplete((result, failure) -> {
             if (seen.isCancelled()) {
@@ -77,17 +65,25 @@ public final class Waiters {
         return seen;
     }
 
+    private boolean addUnlessSeen(Waiter waiter) {
+        return lock.call(() -> {
+            if (hasSeen(waiter.wanted)) {
+                return false;
+            }
+            waiting = OnDemand.list(waiting);
+            return waiting.add(waiter);
+        });
+    }
+
     private void remove(Waiter waiter) {
-        synchronized (replicaLock.lock) {
-            waiting.removeIf(each -> each == waiter);
-        }
+        lock.run(() -> waiting.removeIf(each -> each == waiter));
     }
 
     private boolean hasSeen(Token wanted) {
         if (beyond.reflects(wanted)) {
             return true;
         }
-        replicaLock.checkReady();
+        lock.checkReady();
         return false;
     }
 

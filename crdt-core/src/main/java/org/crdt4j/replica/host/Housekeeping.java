@@ -97,9 +97,7 @@ public final class Housekeeping {
      * called by the log that gets an event.
      */
     public long millisUntilExpiry() {
-        synchronized (lock.lock) {
-            return parts.expiry().millisUntilDue();
-        }
+        return lock.call(() -> parts.expiry().millisUntilDue());
     }
 
     /**
@@ -108,13 +106,11 @@ public final class Housekeeping {
      * @return the milliseconds before which none of these expires, or {@link Long#MAX_VALUE}
      */
     public long expireOnly(Predicate<String> names) {
-        return lock.changing(
-                () -> {
-                    long millis = parts.expiry().expireOnly(names);
-                    var unused = parts.finishUpdate();
-                    return millis;
-                },
-                true);
+        return lock.maintaining(() -> {
+            long millis = parts.expiry().expireOnly(names);
+            var unused = parts.finishUpdate();
+            return millis;
+        });
     }
 
     /** Returns the replicas that have rights in any bounded counter. Visits all objects, under the lock. */
@@ -129,8 +125,6 @@ public final class Housekeeping {
 
     /** Sets whether the times to live apply only when the host calls {@code expire}, and not also before a digest. */
     public void expireObjectsOnlyOnCall(boolean isOnCall) {
-        synchronized (lock.lock) {
-            parts.expiry().keepObjects(isOnCall);
-        }
+        lock.run(() -> parts.expiry().keepObjects(isOnCall));
     }
 }

@@ -28,7 +28,7 @@ public final class ReplicaHost {
 
     /** Runs several calls of the replica as one change, so that no other change comes between them. Listeners hear them as changes of a peer. */
     public <R> R atomically(Supplier<R> calls) {
-        return parts.lock().changing(calls, true);
+        return parts.lock().maintaining(calls);
     }
 
     /** Returns the part that writes and reads the log. */

@@ -74,16 +74,14 @@ public final class Serving {
      */
     public List<byte[]> receiveWhole(List<byte[]> messages, Predicate<ReplicaId> mayWrite, Consumer<List<byte[]>> log) {
         Objects.requireNonNull(mayWrite, "mayWrite");
-        return lock.changing(
-                () -> {
-                    List<byte[]> accepted =
-                            CheckedUpload.of(host, messages, mayWrite, null).apply();
-                    if (!accepted.isEmpty()) {
-                        log.accept(accepted);
-                    }
-                    return accepted;
-                },
-                true);
+        return lock.receiving(() -> {
+            List<byte[]> accepted =
+                    CheckedUpload.of(host, messages, mayWrite, null).apply();
+            if (!accepted.isEmpty()) {
+                log.accept(accepted);
+            }
+            return accepted;
+        });
     }
 
     /** Returns the events of an upload that have a type or a class which is not known here. */

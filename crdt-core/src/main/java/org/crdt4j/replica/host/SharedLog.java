@@ -68,17 +68,15 @@ public final class SharedLog {
      * @throws CrdtException if a message or an object in it is refused; the replica then lacks changes, and should be discarded
      */
     public void replay(List<byte[]> messages) {
-        lock.changing(
-                () -> {
-                    messages.forEach(message -> throwRefusal(parts.receiveTrusted(message)));
-                    return true;
-                },
-                true);
+        lock.receiving(() -> {
+            messages.forEach(message -> throwRefusal(parts.receiveTrusted(message)));
+            return true;
+        });
     }
 
     /** Like {@link Replica#receive} for a trusted message, whatever its timestamps are. The reaction says whether all of it was applied. */
     public Reaction replayOne(byte[] message) {
-        return lock.changing(() -> parts.receiveTrusted(message), true);
+        return lock.receiving(() -> parts.receiveTrusted(message));
     }
 
     /** Like {@link #replayOne} for a message of an export. It puts back text that was typed beside compacted text, as its author would. */

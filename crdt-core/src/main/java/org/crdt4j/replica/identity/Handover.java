@@ -61,7 +61,7 @@ public final class Handover implements Upkeep {
     private static final long ONE_WAIT_NANOS = 20_000_000;
 
     private final ReplicaState state;
-    private final ReplicaLock replicaLock;
+    private final ReplicaLock lock;
     private final Waiters waiters;
     private final Updates updates;
     private final ObjLongConsumer<ReplicaId> goOnAs;
@@ -97,14 +97,14 @@ public final class Handover implements Upkeep {
 
     Handover(
             ReplicaState state,
-            ReplicaLock replicaLock,
+            ReplicaLock lock,
             Waiters waiters,
             Updates updates,
             ObjLongConsumer<ReplicaId> goOnAs,
             Supplier<ReplicaId> identities,
             boolean takesPart) {
         this.state = state;
-        this.replicaLock = replicaLock;
+        this.lock = lock;
         this.waiters = waiters;
         this.updates = updates;
         this.goOnAs = goOnAs;
@@ -159,7 +159,7 @@ public final class Handover implements Upkeep {
 
     /** Gives all identities of this replica to an heir; returns whether there was any. */
     public boolean handOver(ReplicaId heir) {
-        return replicaLock.changing(() -> {
+        return lock.changing(() -> {
             List<Turn> turns = handedOver.elements();
             boolean hasNothing =
                     state.identity().lastEvent() == 0 && turns.stream().noneMatch(turn -> isFree(turn, turns));
@@ -173,7 +173,7 @@ public final class Handover implements Upkeep {
 
     /** Gives an heir the unused identities, and if this replica ends, also its own and those that are still on their way to it. */
     public boolean leave(ReplicaId heir, boolean ends) {
-        return replicaLock.changing(() -> {
+        return lock.changing(() -> {
             List<Turn> turns = handedOver.elements();
             if (isMine(heir, turns)) {
                 return false;
@@ -196,22 +196,19 @@ public final class Handover implements Upkeep {
 
     /** Returns whether {@link #leave} has an identity to give that was ever used. */
     public boolean needsHeir(boolean ends) {
-        synchronized (replicaLock.lock) {
+        return lock.call(() -> {
             List<Turn> turns = handedOver.elements();
             return (takesPart && ends && state.identity().lastEvent() > 0)
                     || onlyKeepsRights()
                     || turns.stream().anyMatch(turn -> isKept(turn, turns));
-        }
+        });
     }
 
     /** Returns whether rights may end with this replica unless it names an heir. It may have none yet, while some are on their way. */
     public boolean mayLoseRights(boolean ends) {
-        synchronized (replicaLock.lock) {
-            return takesPart
-                    && needsHeir(ends)
-                    && state.objects().all().stream()
-                            .anyMatch(entry -> entry.type().equals(BoundedCounter.type()));
-        }
+        return lock.call(() -> takesPart
+                && needsHeir(ends)
+                && state.objects().all().stream().anyMatch(entry -> entry.type().equals(BoundedCounter.type())));
     }
 
     /* Whether this replica has adopted an identity with rights, and has changed no bounded counter since. */
@@ -283,7 +280,7 @@ public final class Handover implements Upkeep {
 
     /** Gives an unused identity to a newcomer, now or when there is one; returns whether it got one now. */
     public boolean passOn(ReplicaId newcomer, boolean waitsForLoans) {
-        return replicaLock.changing(() -> {
+        return lock.changing(() -> {
             boolean given = passOnNow(newcomer, waitsForLoans);
             if (!given && isWithoutIdentity(newcomer) && newcomers.size() < MAX_NEWCOMERS) {
                 newcomers = newcomers.isEmpty() ? new LinkedHashMap<>() : newcomers;
@@ -318,9 +315,7 @@ public final class Handover implements Upkeep {
 
     /** Stops waiting for an identity for a newcomer. */
     public void forget(ReplicaId gone) {
-        synchronized (replicaLock.lock) {
-            newcomers.remove(gone);
-        }
+        lock.run(() -> newcomers.remove(gone));
     }
 
     private boolean isWithoutIdentity(ReplicaId newcomer) {
@@ -515,7 +510,7 @@ public final class Handover implements Upkeep {
      * @param members the members that the node lists, each with whether it runs
      */
     public MemberIdentities among(Map<ReplicaId, Boolean> members) {
-        synchronized (replicaLock.lock) {
+        return lock.call(() -> {
             List<Turn> turns = handedOver.elements();
             Map<ReplicaId, ReplicaId> owners = notes().holders();
             Map<ReplicaId, ReplicaId> adopted = new HashMap<>(notes().users());
@@ -537,7 +532,7 @@ public final class Handover implements Upkeep {
             Set<ReplicaId> retired = new HashSet<>(
                     origins.stream().filter(state.received()::isRetired).toList());
             return new MemberIdentities(state.id(), members, owners, adopted, renewed, retired);
-        }
+        });
     }
 
     /* records this replica as the owner of identities that it only holds through the identity of another owner */
@@ -599,7 +594,7 @@ public final class Handover implements Upkeep {
 
     /** Adopts the identity of a replica that has ended; returns whether that was safe. */
     public boolean resume(ReplicaId identity, int life) {
-        return replicaLock.changing(() -> {
+        return lock.changing(() -> {
             long last = state.received().contiguous(identity);
             if (!canAdopt()
                     || state.received().max(identity) > last
@@ -640,7 +635,7 @@ public final class Handover implements Upkeep {
     }
 
     private Optional<CountDownLatch> expectedAdoption() {
-        synchronized (replicaLock.lock) {
+        return lock.call(() -> {
             if (!isExpecting()) {
                 return Optional.empty();
             }
@@ -648,7 +643,7 @@ public final class Handover implements Upkeep {
                 adoption = new CountDownLatch(1);
             }
             return Optional.of(adoption);
-        }
+        });
     }
 
     private boolean isExpecting() {

@@ -48,7 +48,7 @@ public final class RetirementCoordinator implements Upkeep {
 
     private final ReplicaState state;
     private final UnconfirmedEvents unconfirmed;
-    private final ReplicaLock replicaLock;
+    private final ReplicaLock lock;
     private final Updates updates;
     private final Journal journal;
     private final Clock time;
@@ -67,7 +67,7 @@ public final class RetirementCoordinator implements Upkeep {
     public RetirementCoordinator(
             ReplicaState state,
             UnconfirmedEvents unconfirmed,
-            ReplicaLock replicaLock,
+            ReplicaLock lock,
             Waiters waiters,
             Updates updates,
             Journal journal,
@@ -75,13 +75,12 @@ public final class RetirementCoordinator implements Upkeep {
             Supplier<ReplicaId> identities) {
         this.state = state;
         this.unconfirmed = unconfirmed;
-        this.replicaLock = replicaLock;
+        this.lock = lock;
         this.updates = updates;
         this.journal = journal;
         this.time = time;
         this.identities = identities;
-        this.handover =
-                new Handover(state, replicaLock, waiters, updates, this::goOnAs, identities, journal.keepsNothing());
+        this.handover = new Handover(state, lock, waiters, updates, this::goOnAs, identities, journal.keepsNothing());
     }
 
     public Handover handover() {
@@ -192,14 +191,13 @@ public final class RetirementCoordinator implements Upkeep {
      * @param ended gets each of them under the lock, also those without events
      */
     public void retireAbsent(ReplicaId member, Consumer<ReplicaId> ended) {
-        replicaLock.changing(() -> {
+        lock.change(() -> {
             for (ReplicaId origin : handover.abandon(member)) {
                 if (isInVersion(origin)) {
                     write(origin, true);
                 }
                 ended.accept(origin);
             }
-            return member;
         });
     }
 
@@ -209,14 +207,12 @@ public final class RetirementCoordinator implements Upkeep {
      * @param dropped gets those under the lock that no replica will use again
      */
     public void retireUnused(long millis, Consumer<ReplicaId> dropped) {
-        replicaLock.changing(
-                () -> {
-                    new UnusedIdentities(state, updates, handover)
-                            .review(time.millis(), millis, identity -> write(identity, true))
-                            .forEach(dropped);
-                    return true;
-                },
-                true);
+        lock.maintaining(() -> {
+            new UnusedIdentities(state, updates, handover)
+                    .review(time.millis(), millis, identity -> write(identity, true))
+                    .forEach(dropped);
+            return true;
+        });
     }
 
     /** Provisionally retires the identity of the storage that this one is a copy of. */

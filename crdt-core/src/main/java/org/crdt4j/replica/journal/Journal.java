@@ -16,6 +16,7 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.SnapshotWriter;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.large.Assemblies;
+import org.crdt4j.replica.lock.StateLock;
 import org.crdt4j.replica.message.ClassesRow;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
@@ -37,8 +38,7 @@ public final class Journal implements Upkeep {
     /* few, so that a record stays below any limit on messages */
     private static final int OPENINGS_PER_RECORD = 4;
 
-    /** The monitor of the replica's lock. It is created here, since a snapshot takes it on the thread of the storage. */
-    public final Object lock = new Object();
+    final StateLock lock;
 
     public final SnapshotDriver snapshots = new SnapshotDriver(this);
     final StoredSizes sizes = new StoredSizes();
@@ -66,7 +66,8 @@ public final class Journal implements Upkeep {
     private volatile @Nullable Throwable reason;
     private @Nullable RuntimeException unreported;
 
-    public Journal(Storage storage, ReplicaState state, Assemblies assemblies) {
+    public Journal(Storage storage, ReplicaState state, Assemblies assemblies, StateLock lock) {
+        this.lock = lock;
         this.state = state;
         this.assemblies = assemblies;
         this.storage = storage;
@@ -129,6 +130,7 @@ public final class Journal implements Upkeep {
     }
 
     public void append(Supplier<byte[]> record) {
+        lock.assertHeld();
         if (keepsNothing) {
             return;
         }
@@ -179,6 +181,7 @@ public final class Journal implements Upkeep {
 
     /** Keeps the descriptions of another version's classes, with which this replica reads the sealed cases that it has not registered. */
     public void keepClasses(List<ClassLayout> described) {
+        lock.assertHeld();
         List<ClassLayout> others =
                 new ClassLayouts(described).without(state.codec().layouts()).all();
         if (!others.isEmpty()) {
@@ -243,6 +246,7 @@ public final class Journal implements Upkeep {
 
     /** Like {@link #advance}, but gives the snapshot up before it exceeds a size. */
     boolean advanceWithin(long room) {
+        lock.assertHeld();
         if (keepsNothing) {
             return true;
         }
@@ -315,6 +319,7 @@ public final class Journal implements Upkeep {
 
     /** Like {@link #advance}, for a snapshot that the application has not asked for. It throws only if the storage has failed. */
     void tryToAdvance() {
+        lock.assertHeld();
         try {
             advance();
         } catch (LimitExceededException refusal) { // nothing is lost: the records are still there
@@ -338,10 +343,10 @@ public final class Journal implements Upkeep {
         if (last == null || last == settled) {
             return false;
         }
-        synchronized (lock) {
+        return lock.call(() -> {
             settled = last.isReady() ? last : null;
             return settled == null;
-        }
+        });
     }
 
     /* a storage cannot start a snapshot while the previous one is being written to disk */
@@ -361,6 +366,7 @@ public final class Journal implements Upkeep {
 
     /** Writes a whole snapshot of the current state at once. */
     public void writeSnapshot() {
+        lock.assertHeld();
         giveUp();
         isNeeded = true;
         try {
@@ -376,6 +382,7 @@ public final class Journal implements Upkeep {
 
     /** Like {@link #writeSnapshot}, for a state that the stored records no longer lead to. If that is not possible, the storage has failed. */
     public void replaceAll() {
+        lock.assertHeld();
         areRecordsObsolete = true;
         guarded(this::writeSnapshot);
         areRecordsObsolete = false;
@@ -466,9 +473,7 @@ public final class Journal implements Upkeep {
     public void close() {
         try {
             snapshots.finishIfDue();
-            synchronized (lock) {
-                giveUp();
-            }
+            lock.run(() -> giveUp());
         } finally {
             storage.close();
         }

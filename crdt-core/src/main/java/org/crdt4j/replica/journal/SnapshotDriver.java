@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.journal;
 
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.replica.SnapshotWriter;
 import org.jspecify.annotations.Nullable;
@@ -58,19 +60,16 @@ public final class SnapshotDriver {
     /** Completes a snapshot that is due or in progress, if the storage has room for it. A failure is logged, since the records remain. */
     void finishIfDue() {
         try {
-            long room;
-            synchronized (journal.lock) {
-                if (journal.hasFailed() || !journal.isDue()) {
-                    return;
-                }
-                room = journal.roomForSnapshot() - SPARE_BYTES;
+            OptionalLong free = journal.lock.call(
+                    () -> isDue() ? OptionalLong.of(journal.roomForSnapshot()) : OptionalLong.empty());
+            if (!free.isPresent()) {
+                return;
             }
+            long room = free.getAsLong() - SPARE_BYTES;
             boolean isOver = false;
             while (!isOver) {
                 journal.workAll();
-                synchronized (journal.lock) {
-                    isOver = journal.hasFailed() || !journal.isDue() || journal.advanceWithin(room);
-                }
+                isOver = journal.lock.call(() -> !isDue() || journal.advanceWithin(room));
                 journal.force();
             }
             journal.settle();
@@ -85,25 +84,21 @@ public final class SnapshotDriver {
      * @param checkReady runs under the lock before each portion, and throws if the replica cannot be used
      */
     public void writeNew(Runnable checkReady) {
-        Checkpoint earlier;
-        long completedBefore;
-        synchronized (journal.lock) {
+        Optional<Checkpoint> earlier = journal.lock.call(() -> {
             checkReady.run();
-            earlier = journal.running();
-        }
-        while (earlier != null && step(earlier)) {
+            return Optional.ofNullable(journal.running());
+        });
+        while (earlier.isPresent() && step(earlier.get())) {
             journal.force();
         }
-        synchronized (journal.lock) {
-            completedBefore = journal.snapshotsCompleted();
-        }
+        long completedBefore = journal.lock.call(journal::snapshotsCompleted);
         boolean isOver = false;
         while (!isOver) {
             journal.workAll();
-            synchronized (journal.lock) {
+            isOver = journal.lock.call(() -> {
                 checkReady.run();
-                isOver = journal.snapshotsCompleted() > completedBefore || journal.advance(); // updates advance it too
-            }
+                return journal.snapshotsCompleted() > completedBefore || journal.advance(); // updates advance it too
+            });
             journal.force(); // lets the storage write the portion while no other thread waits for this one
         }
         journal.settle();
@@ -112,12 +107,16 @@ public final class SnapshotDriver {
     /* Writes a portion, and returns whether the snapshot needs more. */
     private boolean step(Checkpoint snapshot) {
         snapshot.prepare();
-        synchronized (journal.lock) {
+        return journal.lock.call(() -> {
             if (isRunning(snapshot)) {
                 journal.tryToAdvance();
             }
             return isRunning(snapshot);
-        }
+        });
+    }
+
+    private boolean isDue() {
+        return !journal.hasFailed() && journal.isDue();
     }
 
     private boolean isRunning(Checkpoint snapshot) {

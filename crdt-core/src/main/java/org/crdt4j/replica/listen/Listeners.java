@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.platform.Streams;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.lock.StateLock;
 import org.crdt4j.replica.store.EventsBeyond;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
@@ -35,7 +37,7 @@ public final class Listeners {
 
     private final ObjectStore objects;
     private final EventsBeyond beyond;
-    private final Object lock;
+    private final StateLock lock;
     private final Callbacks calls;
     private final Backlog backlog;
 
@@ -69,7 +71,7 @@ public final class Listeners {
             EventsBeyond beyond,
             Visibility visibility,
             Backlog backlog,
-            Object lock,
+            StateLock lock,
             Callbacks calls) {
         this.objects = objects;
         this.beyond = beyond;
@@ -98,10 +100,12 @@ public final class Listeners {
 
         @Override
         public @Nullable Runnable next() {
-            synchronized (lock) {
-                Backlog.Difference next = callbacks().size() == 0 ? backlog.next() : null;
-                return next == null ? null : callsOf(next);
-            }
+            return lock.call(this::nextUnderLock).orElse(null);
+        }
+
+        private Optional<Runnable> nextUnderLock() {
+            Backlog.Difference next = callbacks().size() == 0 ? backlog.next() : null;
+            return Optional.ofNullable(next).map(Listeners.this::callsOf);
         }
     }
 
@@ -287,16 +291,16 @@ public final class Listeners {
 
     private void removePrefixed(String prefix, Recipient<ObjectChange<?>> gone) {
         gone.leave();
-        synchronized (lock) {
+        lock.run(() -> {
             if (prefixed.remove(prefix, gone)) {
                 objects.startingWith(prefix).forEach(this::observe);
             }
-        }
+        });
     }
 
     private void remove(String name, Recipient<ObjectChange<Object>> recipient) {
         recipient.leave();
-        synchronized (lock) {
+        lock.run(() -> {
             List<Audience> rest = byName.get(name);
             if (rest != null && rest.removeIf(each -> each.listeners.remove(recipient) && each.listeners.isEmpty())) {
                 if (rest.isEmpty()) {
@@ -304,7 +308,7 @@ public final class Listeners {
                 }
                 objects.named(name).forEach(this::observe);
             }
-        }
+        });
     }
 
     /** Observes an object if it has listeners. */

@@ -41,7 +41,7 @@ public final class ClassCheck {
         try (ReplicaParts trial = settings.openCopy(settings.codec().reportingClasses(read::add))) {
             messages.accept(message -> {
                 try {
-                    Reaction reaction = trial.lock().changing(() -> trial.receiveTrusted(message), true);
+                    Reaction reaction = trial.lock().receiving(() -> trial.receiveTrusted(message));
                     isExamined[0] &= reaction.refusals().isEmpty();
                 } catch (CrdtException refusal) {
                     isExamined[0] = false;

@@ -66,7 +66,7 @@ public final class RightsRequests implements Upkeep {
     }
 
     private final ReplicaState state;
-    private final ReplicaLock replicaLock;
+    private final ReplicaLock lock;
     private final Updates updates;
     private final Clock time;
     private final Keeper keeper;
@@ -84,14 +84,9 @@ public final class RightsRequests implements Upkeep {
 
     /** Creates the feature. No counter is sold out while {@code hasData} is false, since its stock may still arrive. */
     public RightsRequests(
-            ReplicaState state,
-            ReplicaLock replicaLock,
-            Updates updates,
-            Clock time,
-            Keeper keeper,
-            BooleanSupplier hasData) {
+            ReplicaState state, ReplicaLock lock, Updates updates, Clock time, Keeper keeper, BooleanSupplier hasData) {
         this.state = state;
-        this.replicaLock = replicaLock;
+        this.lock = lock;
         this.updates = updates;
         this.time = time;
         this.keeper = keeper;
@@ -111,7 +106,7 @@ public final class RightsRequests implements Upkeep {
         Waiter waiter = new Waiter(search);
         long before = state.settings().monotonicNanos();
         try {
-            boolean waits = replicaLock.changing(() -> step(waiter, use));
+            boolean waits = lock.changing(() -> step(waiter, use));
             while (waits) {
                 boolean isWoken = waiter.wakeUps.tryAcquire(waiter.nanosLeft, TimeUnit.NANOSECONDS);
                 long now = state.settings().monotonicNanos();
@@ -131,9 +126,9 @@ public final class RightsRequests implements Upkeep {
 
     private boolean ifOpen(RightsSearch search, Supplier<Boolean> change) {
         try {
-            return replicaLock.changing(change);
+            return lock.changing(change);
         } catch (IllegalStateException failure) {
-            if (replicaLock.isOpen() || search.isOver()) {
+            if (lock.isOpen() || search.isOver()) {
                 throw failure;
             }
             return false;

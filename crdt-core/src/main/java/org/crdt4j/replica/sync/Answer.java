@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.large.PieceStream;
 import org.crdt4j.replica.message.Message;
@@ -88,9 +89,7 @@ abstract class Answer implements Iterator<byte[]> {
             return encoded;
         } catch (Exception failure) { // a failing application value must not block the other objects
             apart.remove(large);
-            synchronized (replies.lock) {
-                withhold(large.entry(), failure);
-            }
+            replies.lock.run(() -> withhold(large.entry(), failure));
             /* its place in the answer must still be filled */
             return piece != null && piece.closing() instanceof Message.Rows rows ? replies.encode(rows) : null;
         }
@@ -101,11 +100,13 @@ abstract class Answer implements Iterator<byte[]> {
         if (large != null) {
             return makeOf(large);
         }
-        synchronized (replies.lock) {
-            replies.checkOpen.run();
-            Message message = finished && ready.isEmpty() ? nothing() : outlineOrNext();
-            return message == null ? null : encodeStamped(message);
-        }
+        return replies.lock.call(this::nextUnderLock).orElse(null);
+    }
+
+    private Optional<byte[]> nextUnderLock() {
+        replies.checkOpen.run();
+        Message message = finished && ready.isEmpty() ? nothing() : outlineOrNext();
+        return Optional.ofNullable(message).map(this::encodeStamped);
     }
 
     /** Returns the peer's complete version, as far as it is known. */

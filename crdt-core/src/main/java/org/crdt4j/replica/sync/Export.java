@@ -36,21 +36,20 @@ public final class Export {
     private final Set<String> split = new HashSet<>();
     private final Set<String> failed = new HashSet<>();
 
+    /* The caller holds the replica's lock. */
     private Export(Replies replies, Consumer<byte[]> out) {
         this.replies = replies;
         codec = replies.state.codec();
-        synchronized (replies.lock) {
-            replies.checkOpen.run();
-            replies.onAnswer.run();
-            messages = new ExportMessages(replies, out);
-            transactions = List.copyOf(replies.state.history().atomic().all());
-            objects = new FrozenObjects(replies.state, replies.lock, messages.unfinished);
-        }
+        replies.checkOpen.run();
+        replies.onAnswer.run();
+        messages = new ExportMessages(replies, out);
+        transactions = List.copyOf(replies.state.history().atomic().all());
+        objects = new FrozenObjects(replies.state, replies.lock, messages.unfinished);
     }
 
     /** Passes on the messages of the present state. The caller does not hold the replica's lock. */
     public static void write(Replies replies, Consumer<byte[]> out) {
-        new Export(replies, out).write();
+        replies.lock.call(() -> new Export(replies, out)).write();
     }
 
     private void write() {
@@ -156,10 +155,7 @@ public final class Export {
 
     /* The pieces go ahead of the batch, whose receipt proves that they were joined. */
     private void addInPieces(FrozenObjects.Decoded object) {
-        Message.AnswerId whole;
-        synchronized (replies.lock) {
-            whole = replies.state.identity().nextAnswer();
-        }
+        Message.AnswerId whole = replies.lock.call(replies.state.identity()::nextAnswer);
         VersionVector floor = messages.floor.join(object.floor());
         PieceStream pieces = new PieceStream(
                 object.entry(), whole, messages.header, floor, object.content().pieces(codec), () -> null);

@@ -141,9 +141,7 @@ final class ExportMessages {
     /** Logs that an object cannot be encoded. The importer's version then does not cover its events. */
     void withhold(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
         missing.add(entry);
-        synchronized (replies.lock) {
-            replies.state.objects().withheld().add(entry, failure);
-        }
+        replies.lock.run(() -> replies.state.objects().withheld().add(entry, failure));
     }
 
     void end() {
@@ -157,8 +155,7 @@ final class ExportMessages {
     }
 
     private VersionVector withoutMissing() {
-        synchronized (replies.lock) {
-            return UnencodableObjects.without(version, VersionVector.empty(), missing, replies.state.received());
-        }
+        return replies.lock.call(
+                () -> UnencodableObjects.without(version, VersionVector.empty(), missing, replies.state.received()));
     }
 }

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.large.FrozenRow;
+import org.crdt4j.replica.lock.StateLock;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
@@ -50,7 +51,7 @@ final class FrozenObjects implements AutoCloseable {
     record Failed(ObjectEntry<?, ?, ?> entry, VersionVector floor, RuntimeException failure) implements Frozen {}
 
     private final ReplicaState state;
-    private final Object lock;
+    private final StateLock lock;
     private final Message.AnswerId unfinished;
     private final Consumer<String> watcher = this::freeze;
 
@@ -63,7 +64,7 @@ final class FrozenObjects implements AutoCloseable {
     private NavigableMap<String, List<Frozen>> page = new TreeMap<>();
 
     /** Begins at the present moment. The caller holds the lock. The messages of unreadable objects belong to an answer that never completes. */
-    FrozenObjects(ReplicaState state, Object lock, Message.AnswerId unfinished) {
+    FrozenObjects(ReplicaState state, StateLock lock, Message.AnswerId unfinished) {
         this.state = state;
         this.lock = lock;
         this.unfinished = unfinished;
@@ -73,9 +74,8 @@ final class FrozenObjects implements AutoCloseable {
     /** Returns the next name with its objects, which may be none; null after the last name. */
     Map.@Nullable Entry<String, List<Frozen>> next() {
         while (page.isEmpty() && nextPage != null) {
-            synchronized (lock) {
-                readPage(nextPage);
-            }
+            String from = nextPage;
+            lock.run(() -> readPage(from));
         }
         return page.pollFirstEntry();
     }
@@ -86,10 +86,10 @@ final class FrozenObjects implements AutoCloseable {
         if (near != null) {
             return near;
         }
-        synchronized (lock) {
+        return lock.call(() -> {
             freeze(name);
             return ahead.getOrDefault(name, List.of());
-        }
+        });
     }
 
     /* Names that a writer has frozen do not count, so the reader also ends if new names are added faster than pages are read. */
@@ -147,8 +147,6 @@ final class FrozenObjects implements AutoCloseable {
 
     @Override
     public void close() {
-        synchronized (lock) {
-            state.objects().unwatch(watcher);
-        }
+        lock.run(() -> state.objects().unwatch(watcher));
     }
 }

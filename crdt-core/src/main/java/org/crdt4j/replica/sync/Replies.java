@@ -17,6 +17,7 @@ import org.crdt4j.replica.compat.EventsAhead;
 import org.crdt4j.replica.compat.VersionMark;
 import org.crdt4j.replica.large.LargeRow;
 import org.crdt4j.replica.large.PieceStream;
+import org.crdt4j.replica.lock.StateLock;
 import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
@@ -47,7 +48,7 @@ public final class Replies {
     private static final Set<Capability> UNASKED = Set.of(Capability.PIECES);
 
     final ReplicaState state;
-    final Object lock;
+    final StateLock lock;
     private final Codec codec;
     private final Profile profile;
     final Runnable checkOpen;
@@ -66,7 +67,7 @@ public final class Replies {
     private VersionVector askedAt = VersionVector.empty();
     private int asked;
 
-    public Replies(ReplicaState state, Object lock, Runnable checkOpen, Runnable force, Runnable onAnswer) {
+    public Replies(ReplicaState state, StateLock lock, Runnable checkOpen, Runnable force, Runnable onAnswer) {
         this.state = state;
         this.lock = lock;
         this.checkOpen = checkOpen;

@@ -5,22 +5,25 @@ import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.listen.CallbackQueue;
 import org.crdt4j.replica.listen.Callbacks;
+import org.crdt4j.replica.lock.StateLock;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The lock for all changes of a replica: one at a time, only while the replica is open, and never from inside a query or an update.
- * Callbacks are delivered after the lock is released.
+ * Callbacks are delivered after the lock is released. No other class has the monitor.
  */
-public final class ReplicaLock {
+public final class ReplicaLock implements StateLock {
 
-    public final Object lock;
+    public final Journal journal;
     public final Callbacks calls;
     private final String name;
-    private final Journal journal;
+    private final Object monitor = new Object();
     private final Lock closing = new ReentrantLock();
 
     /* The thread that holds the lock. Written under the lock; read without it, since a thread only checks whether it is itself. */
@@ -29,14 +32,47 @@ public final class ReplicaLock {
     private boolean busy;
     private boolean closed;
 
+    /* A replica is restored without the lock, since no other thread can reach it yet. */
+    private boolean isOpening = true;
+
     /* Runs at the end of each change, still under the lock; null unless the replica has a log. */
     private @Nullable Runnable afterChange;
 
-    public ReplicaLock(String name, Journal journal, Callbacks calls) {
+    /** Creates the lock together with the journal, since each needs the other. The callbacks get the means to make a change durable. */
+    public ReplicaLock(
+            String name, Function<StateLock, Journal> newJournal, Function<BooleanSupplier, Callbacks> newCalls) {
         this.name = name;
-        this.journal = journal;
-        this.calls = calls;
-        lock = journal.lock;
+        journal = newJournal.apply(this);
+        calls = newCalls.apply(journal::isForced);
+    }
+
+    /** Records that the replica is restored, and that other threads may use it from now on. */
+    public void opened() {
+        isOpening = false;
+    }
+
+    @Override
+    public <R> R call(Supplier<R> step) {
+        synchronized (monitor) {
+            return step.get();
+        }
+    }
+
+    @Override
+    public void run(Runnable step) {
+        synchronized (monitor) {
+            step.run();
+        }
+    }
+
+    @Override
+    public void assertHeld() {
+        assert isOpening || isHeld() : "the lock of the replica is not held";
+    }
+
+    /** Whether the calling thread holds the lock. */
+    public boolean isHeld() {
+        return isInside() || Thread.holdsLock(monitor);
     }
 
     /** Records whether application code is running that may only read. */
@@ -46,7 +82,7 @@ public final class ReplicaLock {
 
     /** Whether a thread that does not already hold the lock can change the replica. */
     public boolean isOpen() {
-        synchronized (lock) {
+        synchronized (monitor) {
             return !closed && !journal.hasFailed() && !busy;
         }
     }
@@ -61,13 +97,31 @@ public final class ReplicaLock {
         return changing(action, false);
     }
 
+    /** Like {@link #changing(Supplier)}, for a change without a result. */
+    public void change(Runnable action) {
+        changing(() -> {
+            action.run();
+            return true;
+        });
+    }
+
+    /** Applies what a peer has sent. The thread never waits for room in a queue of calls, and leaves the calls to a node, if there is one. */
+    public <R> R receiving(Supplier<R> action) {
+        return changing(action, true);
+    }
+
+    /** Does work of the replica or its host. It often runs on the threads of a transport, so the calls are made as for {@link #receiving}. */
+    public <R> R maintaining(Supplier<R> action) {
+        return changing(action, true);
+    }
+
     /** Sets what runs at the end of each change, before the lock is released. Callers hold the lock. */
     void afterEachChange(Runnable action) {
         afterChange = action;
     }
 
     /* Inside an update or a query, the action is refused. Inside another change it is a part of that one, which makes the calls. */
-    public <R> R changing(Supplier<R> action, boolean fromPeer) {
+    private <R> R changing(Supplier<R> action, boolean fromPeer) {
         if (isInside()) {
             checkReady();
             return action.get();
@@ -76,7 +130,7 @@ public final class ReplicaLock {
         R result;
         boolean hasAppended;
         try {
-            synchronized (lock) {
+            synchronized (monitor) {
                 checkReady();
                 try {
                     long appended = journal.appended();
@@ -119,7 +173,7 @@ public final class ReplicaLock {
     /** Runs an action that only queues calls, and then makes them. The replica may be closed. */
     public void calling(Runnable action) {
         List<CallbackQueue> due;
-        synchronized (lock) {
+        synchronized (monitor) {
             action.run();
             due = inside == null ? calls.withNewCalls() : List.of(); // otherwise the change in progress makes them
         }
@@ -128,7 +182,7 @@ public final class ReplicaLock {
 
     /** Runs application code that may only read. */
     public <R> R reading(Supplier<R> query) {
-        synchronized (lock) {
+        synchronized (monitor) {
             boolean within = busy;
             busy = true;
             try {
@@ -151,12 +205,12 @@ public final class ReplicaLock {
 
     /** Refuses further changes, runs an action under the lock, and closes the storage. Returns when that is closed, by any thread. */
     public void close(Runnable last) {
-        synchronized (lock) {
+        synchronized (monitor) {
             checkNotWithin();
         }
         closing.lock(); // not the monitor: a virtual thread that waits for the disk would pin its carrier
         try {
-            synchronized (lock) {
+            synchronized (monitor) {
                 if (closed) {
                     return;
                 }

@@ -43,7 +43,7 @@ public final class Updates {
     private static final int SHORT_CONTENT = 1 << 10;
 
     private final ReplicaState state;
-    private final ReplicaLock replicaLock;
+    private final ReplicaLock lock;
 
     private final Journal journal;
     private final Listeners listeners;
@@ -66,35 +66,31 @@ public final class Updates {
 
     /** Creates an instance; the supplier makes the digest that sinks get for an event that is not pushed. */
     public Updates(
-            ReplicaState state,
-            ReplicaLock replicaLock,
-            Supplier<byte[]> digest,
-            Journal journal,
-            Listeners listeners) {
+            ReplicaState state, ReplicaLock lock, Supplier<byte[]> digest, Journal journal, Listeners listeners) {
         this.state = state;
-        this.replicaLock = replicaLock;
+        this.lock = lock;
         this.digest = digest;
         this.journal = journal;
         this.listeners = listeners;
-        sinks = new Sinks<>(replicaLock.calls);
+        sinks = new Sinks<>(lock.calls);
         large = new LargeUpdates(state.settings(), state.identity(), state.received());
     }
 
     /** Adds a sink that misses the events which are made while it is paused. */
     public Subscription addSink(Consumer<? super LocalEvent> sink, BooleanSupplier isPaused) {
         Objects.requireNonNull(sink, "sink");
-        synchronized (replicaLock.lock) {
-            replicaLock.checkReady();
+        return lock.call(() -> {
+            lock.checkReady();
             return sinks.add(sink, isPaused);
-        }
+        });
     }
 
     /** Sets the log. It gets each event, and is told of the end of each change, both under the lock. */
     public void setLog(Consumer<LocalEvent> events, Runnable changeEnded) {
-        synchronized (replicaLock.lock) {
+        lock.run(() -> {
             log = events;
-            replicaLock.afterEachChange(changeEnded);
-        }
+            lock.afterEachChange(changeEnded);
+        });
     }
 
     public boolean hasSinks() {
@@ -104,6 +100,7 @@ public final class Updates {
     /** Runs mutators and makes their changes one event. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             ObjectEntry<T, D, C> entry, Consumer<? super T> mutators) {
+        lock.assertHeld();
         Step<T, D, C> step = new Step<>(entry);
         Attempt<T, D> attempt = new Attempt<>(entry.crdt(), mutators);
         Throwable failure = null;
@@ -150,6 +147,7 @@ public final class Updates {
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void run(
             ObjectEntry<T, D, C> entry, Mutator<T, D> mutator, Delivery delivery) {
+        lock.assertHeld();
         Step<T, D, C> step = new Step<>(entry);
         Throwable failure = null;
         try {
@@ -211,7 +209,7 @@ public final class Updates {
     }
 
     private void begin(ObjectEntry<?, ?, ?> entry) {
-        replicaLock.setBusy(true);
+        lock.setBusy(true);
         state.identity().setUpdating(true);
         state.visibility().close(entry);
         listeners.changesAreLocal(true);
@@ -227,7 +225,7 @@ public final class Updates {
         listeners.changesAreLocal(false);
         state.visibility().publish();
         state.identity().setUpdating(false);
-        replicaLock.setBusy(false);
+        lock.setBusy(false);
     }
 
     /** The state before an update of one object. */
@@ -460,13 +458,14 @@ public final class Updates {
 
     /** Makes all changes of a transaction one event. If it throws, or the event cannot be sent or stored, nothing is changed. */
     public void update(Draft draft, Consumer<? super Draft> changes) {
+        lock.assertHeld();
         long eventBefore = state.identity().lastEvent();
         boolean made = false;
         boolean isApplied = false;
         boolean isEmpty = false;
         Throwable failure = null;
         state.identity().beginTransaction();
-        replicaLock.setBusy(true);
+        lock.setBusy(true);
         listeners.changesAreLocal(true);
         try {
             changes.accept(draft);
