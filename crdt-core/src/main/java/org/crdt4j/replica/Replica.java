@@ -3,7 +3,6 @@ package org.crdt4j.replica;
 
 import java.math.BigInteger;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,7 +16,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
@@ -31,58 +29,14 @@ import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.platform.Streams;
-import org.crdt4j.replica.compaction.Automation;
-import org.crdt4j.replica.compaction.Compactor;
-import org.crdt4j.replica.compaction.ForgetAfter;
-import org.crdt4j.replica.compaction.LateChanges;
-import org.crdt4j.replica.compaction.Retention;
-import org.crdt4j.replica.compaction.TraceWarning;
-import org.crdt4j.replica.compaction.Unattended;
 import org.crdt4j.replica.exchange.ExchangeFile;
 import org.crdt4j.replica.exchange.Incoming;
-import org.crdt4j.replica.exchange.Reception;
-import org.crdt4j.replica.exchange.RefusedByPeers;
-import org.crdt4j.replica.exchange.RefusedHere;
-import org.crdt4j.replica.exchange.Waiters;
-import org.crdt4j.replica.expiry.Expiry;
-import org.crdt4j.replica.identity.ForkGuard;
-import org.crdt4j.replica.identity.RetirementCoordinator;
-import org.crdt4j.replica.identity.UnconfirmedEvents;
-import org.crdt4j.replica.inspect.Explanations;
-import org.crdt4j.replica.journal.Journal;
-import org.crdt4j.replica.journal.Recovery;
-import org.crdt4j.replica.large.Assemblies;
-import org.crdt4j.replica.listen.Backlog;
-import org.crdt4j.replica.listen.Listeners;
-import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.parts.ClassCheck;
 import org.crdt4j.replica.parts.ReplicaParts;
-import org.crdt4j.replica.parts.Role;
-import org.crdt4j.replica.repair.ClockCorrection;
-import org.crdt4j.replica.repair.Mending;
-import org.crdt4j.replica.repair.Reconciliation;
-import org.crdt4j.replica.rights.Reclaiming;
-import org.crdt4j.replica.rights.RightsRequests;
-import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
-import org.crdt4j.replica.store.ObjectStore;
-import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Token;
-import org.crdt4j.replica.sync.Export;
-import org.crdt4j.replica.sync.Introductions;
-import org.crdt4j.replica.sync.Replies;
-import org.crdt4j.replica.sync.Synchronizer;
-import org.crdt4j.replica.unreadable.KnownTypes;
-import org.crdt4j.replica.unreadable.TypeConflicts;
-import org.crdt4j.replica.unreadable.UnreadableObjects;
-import org.crdt4j.replica.upkeep.Upkeep;
-import org.crdt4j.replica.upload.Uploads;
-import org.crdt4j.replica.write.ObjectLookup;
-import org.crdt4j.replica.write.ReplicaLock;
-import org.crdt4j.replica.write.Updates;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A replica: named objects that can be changed locally at any time, and that converge with those of all other replicas when messages get
@@ -108,245 +62,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replica implements ReplicaObjects, ReplicaExchange, AutoCloseable {
 
-    /* One lock guards the state and the counters; only readers of single objects do not take it, see Visibility. Application code is called through the
-     * callback queue, after the lock is released. An event is stored before its calls are queued, and the storage is forced, without the lock, before
-     * any call or message publishes the event. */
-
-    private final String name;
-    private final Journal journal;
-    private final ReplicaLock lock;
-
-    private final ReplicaState state;
-    private final Waiters waiters;
-    private final Listeners listeners;
-    private final Updates updates;
-    private final Upkeep upkeep;
-    private final Mending mending;
-    private final Expiry expiry;
-    private final Reclaiming reclaiming;
-    private final ClockCorrection clock;
+    private final ReplicaWiring wiring;
     final LiveObjects objects;
-    private final RetirementCoordinator retirement;
-    private final UnreadableObjects unreadable;
-    private final TypeConflicts conflicts;
-    private final UnconfirmedEvents unconfirmed;
-    private final Succession succession;
-    private final Automation automation;
-    private final Assemblies assemblies;
-    private final ObjectLookup lookup;
 
-    /* null until a message is received or made, and after trim; guarded by the lock */
-    private @Nullable Protocol protocol;
-
-    /* Wires the packages below this one; docs/internals/ARCHITECTURE.md has their order. Each part uses only those that are created before it. */
     Replica(ReplicaBuilder builder) {
-        name = builder.name;
-        Clock time = builder.time;
-
-        /* the state, and what guards, stores and reports it */
-        ReplicaId id = Recovery.identity(builder.storage, builder.codec, builder.id, builder.identities);
-        ReplicaSettings settings = builder.settings();
-        state = new ReplicaState(id, settings);
-        assemblies = new Assemblies(settings.batchLimits(), settings.secret());
-        lock = new ReplicaLock(
-                name, created -> new Journal(builder.storage, state, assemblies, created), builder::callbacks);
-        journal = lock.journal;
-        unconfirmed = new UnconfirmedEvents(state, journal);
-        waiters = new Waiters(state.beyond(), lock);
-        listeners = newListeners();
-
-        KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
-        unreadable = new UnreadableObjects(name, state, types);
-        conflicts = new TypeConflicts(name, state, lock.calls);
-
-        /* changes of the application */
-        lookup = new ObjectLookup(settings, state.identity(), state.objects(), state.valueChecks(), unreadable);
-        updates = new Updates(state, lock, () -> protocol().replies.digest(false), journal, listeners);
-
-        /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
-        clock = new ClockCorrection(name, state, updates, lookup);
-        Retention retention =
-                new Retention(state, time, builder.retention, () -> unconfirmed.existBefore(Long.MAX_VALUE));
-        retirement = new RetirementCoordinator(
-                state, unconfirmed, lock, waiters, updates, journal, time, builder.identities);
-        automation = newAutomation(builder);
-        succession = new Succession(retirement, automation);
-        RightsRequests rights =
-                new RightsRequests(state, lock, updates, time, retirement.handover()::lend, succession::hasData);
-        reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
-        ForgetAfter forgetting = builder.forgetting();
-        long notesKeptMillis = forgetting == null ? Long.MAX_VALUE : forgetting.millis();
-        expiry = new Expiry(
-                state,
-                updates,
-                lookup,
-                listeners,
-                journal,
-                time,
-                builder.expiresObjects ? builder.timesToLive : Map.of(),
-                notesKeptMillis,
-                builder.role != Role.INDEPENDENT);
-        mending = new Mending(state, updates, listeners);
-        Upkeep lateChanges = builder.role == Role.COPY
-                ? Upkeep.NONE
-                : new LateChanges(name, state, lock.calls, builder.lateChangeListeners);
-        TraceWarning traceWarning = newTraceWarning(builder);
-        Upkeep unattended = builder.role == Role.INDEPENDENT
-                ? new Unattended(state, journal, time, retention, automation, traceWarning)
-                : Upkeep.NONE;
-        upkeep = Upkeep.inOrder(
-                lock,
-                clock,
-                expiry,
-                reclaiming,
-                retention,
-                retirement,
-                retirement.handover(),
-                rights,
-                conflicts,
-                automation,
-                lateChanges,
-                traceWarning == null ? Upkeep.NONE : traceWarning,
-                mending,
-                unattended,
-                journal);
-        Upkeep ofWrites = Upkeep.inOrder(lock, clock, conflicts, lateChanges, unattended, journal);
-        objects = new LiveObjects(
-                state.objects(),
-                state.visibility(),
-                state.foreignClasses(),
-                lock,
-                updates,
-                listeners,
-                lookup,
-                rights,
-                succession::members,
-                ofWrites);
-
-        restore(builder.storage);
-        expiry.opened(builder.maxSkew);
-        state.takeLateChanges(); // they were reported when they arrived
-        upkeep.afterOpening();
-        lock.opened();
-        journal.snapshots.opened();
-    }
-
-    /* The parts that receive and make messages. They hold no data, only the progress of exchanges, so an idle replica needs none of them. */
-    private final class Protocol {
-        final Replies replies;
-        final Introductions introductions;
-        final Reconciliation reconciliation;
-        final Synchronizer synchronizer;
-        final RefusedHere refusedHere;
-        final RefusedByPeers refusedByPeers;
-        final Reception reception;
-        boolean hasListeners;
-
-        Protocol() {
-            replies = new Replies(state, lock, lock::checkReady, journal::force, unconfirmed::noteAnswer);
-
-            reconciliation = new Reconciliation(
-                    state, replies, updates, unreadable.types()::find, lookup, explanations(), lock.calls);
-            introductions = new Introductions(
-                    name, state.identity(), state.received(), state.counters(), replies, journal::keepClasses);
-            synchronizer = new Synchronizer(
-                    state,
-                    replies,
-                    introductions,
-                    assemblies,
-                    unreadable,
-                    new ForkGuard(state, unconfirmed, retirement, replies),
-                    reconciliation);
-
-            refusedHere = new RefusedHere(state, replies);
-            refusedByPeers = new RefusedByPeers(name, state.identity(), state.counters(), lock.calls);
-            reception = new Reception(
-                    state.visibility(),
-                    state.counters(),
-                    synchronizer,
-                    introductions,
-                    replies,
-                    journal,
-                    listeners,
-                    waiters,
-                    upkeep,
-                    refusedHere,
-                    refusedByPeers,
-                    automation,
-                    mending::hasMended);
-        }
-    }
-
-    private Protocol protocol() {
-        lock.assertHeld();
-        if (protocol == null) {
-            protocol = new Protocol();
-        }
-        return protocol;
-    }
-
-    private Protocol listenedTo() {
-        return lock.call(() -> {
-            protocol().hasListeners = true;
-            return protocol();
-        });
-    }
-
-    private Incoming.Decoder decoder() {
-        return new Incoming.Decoder(state.settings(), assemblies, lock);
-    }
-
-    private Explanations explanations() {
-        return new Explanations(state.settings(), state.received(), state.history());
-    }
-
-    private Automation newAutomation(ReplicaBuilder builder) {
-        Clock time = builder.time;
-        long patience = builder.patienceMillis;
-        ForgetAfter forgetAfter = builder.forgetting();
-        Automation created = new Automation(
-                state.received(),
-                builder.compactsAutomatically,
-                forgetAfter != null,
-                () -> new Compactor(
-                        state,
-                        updates,
-                        time,
-                        patience,
-                        forgetAfter,
-                        retirement.handover()::ended,
-                        unconfirmed::areUnsent,
-                        () -> state.counters().get(Metric.LOCAL_EVENTS) > 0));
-        if (forgetAfter != null && forgetAfter.isByAgeAlone() && builder.role == Role.INDEPENDENT) {
-            created.switchOnForAnyTransport();
-        }
-        return created;
-    }
-
-    private @Nullable TraceWarning newTraceWarning(ReplicaBuilder builder) {
-        boolean isDefault = builder.forgetting() == null && builder.compactsAutomatically;
-        return isDefault && builder.role == Role.INDEPENDENT ? new TraceWarning(name, state) : null;
-    }
-
-    private Listeners newListeners() {
-        Backlog backlog = new Backlog(state.settings(), state.identity());
-        return new Listeners(state.objects(), state.beyond(), state.visibility(), backlog, lock, lock.calls);
-    }
-
-    private void restore(Storage storage) {
-        ReplicaId before = journal.keepsNothing()
-                ? state.id()
-                : new Recovery(state, protocol().synchronizer, unreadable, assemblies).restore(storage, journal);
-        boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
-        retirement.opened(before, isGone);
-        if (storage.isCopy() && before != null && before.id() != state.id().id()) {
-            automation.compactor().copiedFrom(before, original -> {
-                retirement.retireOriginal(original);
-                automation.compactor().absent(original);
-            });
-        }
-        mending.succeed(before);
-        conflicts.check();
+        wiring = new ReplicaWiring(builder);
+        objects = wiring.objects;
     }
 
     /**
@@ -360,7 +81,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /** {@return the display name} */
     public String name() {
-        return name;
+        return wiring.name;
     }
 
     /**
@@ -368,7 +89,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * retired}, or that peers know other events of this identity. {@link ReplicaStats#identities} counts these changes.
      */
     public ReplicaId id() {
-        return state.id();
+        return wiring.state.id();
     }
 
     @Override
@@ -386,9 +107,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @return the names, sorted
      */
     public Set<String> names() {
-        return lock.call(() -> {
+        return wiring.lock.call(() -> {
             Set<String> names = new TreeSet<>();
-            state.objects().forEachVisible(entry -> names.add(entry.name()));
+            wiring.state.objects().forEachVisible(entry -> names.add(entry.name()));
             return names;
         });
     }
@@ -479,34 +200,34 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * #readToken}.
      */
     public VersionVector version() {
-        return lock.call(() -> state.received().shortVersion());
+        return wiring.lock.call(() -> wiring.state.received().shortVersion());
     }
 
     @Override
     public boolean await(VersionVector version, Duration timeout) throws InterruptedException {
         Objects.requireNonNull(version, "version");
-        return waiters.await(Token.of(version), timeout);
+        return wiring.waiters.await(Token.of(version), timeout);
     }
 
     @Override
     public CompletableFuture<Boolean> awaitAsync(VersionVector version, Duration timeout) {
         Objects.requireNonNull(version, "version");
-        return waiters.awaitAsync(Token.of(version), timeout);
+        return wiring.waiters.awaitAsync(Token.of(version), timeout);
     }
 
     @Override
     public ReadToken readToken() {
-        return lock.call(() -> new ReadToken(state.beyond().token()));
+        return wiring.lock.call(() -> new ReadToken(wiring.state.beyond().token()));
     }
 
     @Override
     public boolean await(ReadToken token, Duration timeout) throws InterruptedException {
-        return waiters.await(Objects.requireNonNull(token, "token").events, timeout);
+        return wiring.waiters.await(Objects.requireNonNull(token, "token").events, timeout);
     }
 
     @Override
     public CompletableFuture<Boolean> awaitAsync(ReadToken token, Duration timeout) {
-        return waiters.awaitAsync(Objects.requireNonNull(token, "token").events, timeout);
+        return wiring.waiters.awaitAsync(Objects.requireNonNull(token, "token").events, timeout);
     }
 
     /**
@@ -514,12 +235,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * replica. Also removes what has expired, and drops objects that have been empty for longer than the retention.
      */
     public byte[] digest() {
-        if (automation.ridesOnDigests()) {
+        if (wiring.automation.ridesOnDigests()) {
             compaction().advance();
         }
-        return lock.maintaining(() -> {
-            upkeep.beforeDigest();
-            return protocol().introductions.opening(automation.wantsIntroduction());
+        return wiring.lock.maintaining(() -> {
+            wiring.upkeep.beforeDigest();
+            return wiring.protocol().introductions.opening(wiring.automation.wantsIntroduction());
         });
     }
 
@@ -530,123 +251,79 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @throws CrdtException if the message is refused; nothing is changed
      */
     public Reaction receive(byte[] message) {
-        Incoming opened = decoder().decode(message);
+        Incoming opened = wiring.decoder().decode(message);
         compactBefore(opened);
-        return lock.receiving(() -> protocol().reception.receive(opened));
+        return wiring.lock.receiving(() -> wiring.protocol().reception.receive(opened));
     }
 
     @Override
     public List<Reaction> receiveAll(List<byte[]> messages) {
-        List<Incoming> opened = decoder().decodeAll(messages);
+        List<Incoming> opened = wiring.decoder().decodeAll(messages);
         opened.forEach(this::compactBefore);
-        return lock.receiving(() -> protocol().reception.receiveAll(opened));
+        return wiring.lock.receiving(() -> wiring.protocol().reception.receiveAll(opened));
     }
 
     @Override
     public void exportTo(Path file) {
-        exportTo(file, ClassLayouts.of(state.codec()));
-    }
-
-    /* the state, since single changes do not show the importer the order of a text */
-    private void exportTo(Path file, ClassLayouts classes) {
-        List<byte[]> notices = new ArrayList<>();
-        Replies replies = lock.changing(() -> {
-            notices.addAll(protocol().refusedHere.noticesFor(prepare(VersionVector.empty())));
-            return protocol().replies;
-        });
-        ExchangeFile.write(file, classes, out -> {
-            Export.write(replies, out);
-            notices.forEach(out);
-        });
+        parts().exportTo(file, ClassLayouts.of(wiring.state.codec()));
     }
 
     @Override
     public List<Refusal> importFrom(Path file) {
         ExchangeFile export = ExchangeFile.open(file);
-        ReplicaBuilder trial = builder(name).codec(state.codec());
-        unreadable.types().added().forEach(trial::type);
-        ClassCheck.checkImport(export, ClassLayouts.of(state.codec()), trial.parts());
+        ReplicaBuilder trial = builder(name()).codec(wiring.state.codec());
+        wiring.unreadable.types().added().forEach(trial::type);
+        ClassCheck.checkImport(export, ClassLayouts.of(wiring.state.codec()), trial.parts());
         VersionVector before = version();
         List<Refusal> refusals = export.passTo(messages -> {
-            List<Incoming> opened = decoder().decodeAll(messages);
-            return importing(() -> {
-                journal.keepClasses(export.classes().all());
-                return protocol().reception.receiveAll(opened);
+            List<Incoming> opened = wiring.decoder().decodeAll(messages);
+            return parts().importing(() -> {
+                wiring.journal.keepClasses(export.classes().all());
+                return wiring.protocol().reception.receiveAll(opened);
             });
         });
-        imported(before);
+        parts().imported(before);
         return refusals;
-    }
-
-    private <R> R importing(Supplier<R> reception) {
-        return lock.receiving(() -> mending.importing(reception));
-    }
-
-    private void imported(VersionVector before) {
-        lock.change(() -> {
-            VersionVector known = state.received().complete(before);
-            expiry.imported(state.history().index().since(known), known);
-        });
     }
 
     /* a server may only answer, and never create a digest */
     private void compactBefore(Incoming incoming) {
-        if (automation.ridesOnDigests() && incoming.isReport()) {
+        if (wiring.automation.ridesOnDigests() && incoming.isReport()) {
             compaction().advance();
         }
     }
 
     @Override
     public byte[] capabilities() {
-        return lock.call(() -> protocol().introductions.announce());
+        return wiring.lock.call(() -> wiring.protocol().introductions.announce());
     }
 
     @Override
     public Optional<byte[]> audit() {
-        return lock.maintaining(() -> protocol().reconciliation.audit());
+        return wiring.lock.maintaining(() -> wiring.protocol().reconciliation.audit());
     }
 
     @Override
     public List<byte[]> deltasSince(VersionVector seen) {
-        if (automation.ridesOnDeltas()) {
+        if (wiring.automation.ridesOnDeltas()) {
             compaction().advance();
         }
-        return lock.changing(() -> deltasUnderLock(seen, bytes -> true).orElseThrow());
+        return wiring.lock.changing(
+                () -> parts().deltasSince(seen, bytes -> true).orElseThrow());
     }
 
     @Override
     public List<byte[]> checkedDeltasSince(VersionVector seen) {
         Iterator<byte[]> deltas = deltasSince(seen).iterator();
         List<byte[]> enclosed = new ArrayList<>();
-        lock.run(() -> protocol().introductions.enclosing(deltas, false).forEachRemaining(enclosed::add));
+        wiring.lock.run(
+                () -> wiring.protocol().introductions.enclosing(deltas, false).forEachRemaining(enclosed::add));
         return enclosed;
-    }
-
-    private Optional<List<byte[]>> deltasUnderLock(VersionVector seen, LongPredicate fits) {
-        List<byte[]> messages = new ArrayList<>();
-        long bytes = 0;
-        for (Iterator<byte[]> answer = protocol().replies.deltas(prepare(seen)); answer.hasNext(); ) {
-            byte[] message = answer.next();
-            messages.add(message);
-            bytes += message.length;
-            if (!fits.test(bytes)) {
-                return Optional.empty();
-            }
-        }
-        messages.addAll(protocol().refusedHere.noticesFor(seen));
-        return Optional.of(messages);
     }
 
     @Override
     public Iterator<byte[]> messagesSince(VersionVector seen) {
-        return lock.changing(() -> protocol().replies.whole(prepare(seen)));
-    }
-
-    /* makes the replica ready to answer, and returns the complete version */
-    private VersionVector prepare(VersionVector seen) {
-        Objects.requireNonNull(seen, "seen");
-        upkeep.beforeDeltas(seen);
-        return state.received().complete(seen);
+        return wiring.lock.changing(() -> wiring.protocol().replies.whole(wiring.prepare(seen)));
     }
 
     @Override
@@ -658,12 +335,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @Override
     public Subscription onConfirmedPush(Consumer<byte[]> sink) {
         Objects.requireNonNull(sink, "sink");
-        return updates.addSink(event -> sink.accept(event.message()), unconfirmed::areUnsent);
+        return wiring.updates.addSink(event -> sink.accept(event.message()), wiring.unconfirmed::areUnsent);
     }
 
     @Override
     public Subscription onLocalEvent(Consumer<? super LocalEvent> sink) {
-        return updates.addSink(sink, () -> false);
+        return wiring.updates.addSink(sink, () -> false);
     }
 
     /**
@@ -680,7 +357,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @param listener receives the changes; called outside of any lock; exceptions are counted and have no other effect
      */
     public Subscription onChange(String prefix, Consumer<? super ObjectChange<?>> listener) {
-        return lock.changing(() -> listeners.add(prefix, null, listener));
+        return wiring.lock.changing(() -> wiring.listeners.add(prefix, null, listener));
     }
 
     /**
@@ -693,17 +370,17 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public Subscription onChange(
             String prefix, Consumer<? super Map<String, Object>> first, Consumer<? super ObjectChange<?>> listener) {
         Objects.requireNonNull(first, "first");
-        return lock.changing(() -> listeners.add(prefix, first, listener));
+        return wiring.lock.changing(() -> wiring.listeners.add(prefix, first, listener));
     }
 
     @Override
     public Subscription onRefusedByPeer(Consumer<? super Refusal> listener) {
-        return listenedTo().refusedByPeers.add(Objects.requireNonNull(listener, "listener"));
+        return wiring.listenedTo().refusedByPeers.add(Objects.requireNonNull(listener, "listener"));
     }
 
     @Override
     public Subscription onDivergence(Consumer<? super Divergence> listener) {
-        return listenedTo().reconciliation.onDivergence(Objects.requireNonNull(listener, "listener"));
+        return wiring.listenedTo().reconciliation.onDivergence(Objects.requireNonNull(listener, "listener"));
     }
 
     /**
@@ -714,19 +391,19 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * records stay
      */
     public void checkpoint() {
-        lock.run(() -> {
-            lock.checkReady();
-            upkeep.beforeCheckpoint();
+        wiring.lock.run(() -> {
+            wiring.lock.checkReady();
+            wiring.upkeep.beforeCheckpoint();
         });
-        journal.snapshots.writeNew(lock::checkReady);
+        wiring.journal.snapshots.writeNew(wiring.lock::checkReady);
     }
 
     /** Writes a portion of a snapshot; returns whether it is complete. For tests. */
     boolean advanceCheckpoint() {
-        journal.workAll();
-        return lock.call(() -> {
-            lock.checkReady();
-            return journal.advance();
+        wiring.journal.workAll();
+        return wiring.lock.call(() -> {
+            wiring.lock.checkReady();
+            return wiring.journal.advance();
         });
     }
 
@@ -739,26 +416,26 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public void compact() {
         compaction().now();
-        lock.change(upkeep::beforeDigest);
+        wiring.lock.change(wiring.upkeep::beforeDigest);
     }
 
     /** {@return the watermarks of compaction, and the replicas that it waits for} */
     public Compaction compaction() {
-        return new Compaction(automation, state.counters(), lock);
+        return new Compaction(wiring.automation, wiring.state.counters(), wiring.lock);
     }
 
     /** Runs a query that only reads, and sees all objects in one state. It waits for running changes and blocks new ones. */
     @InternalApi
     public <R> R readTogether(Supplier<R> query) {
-        return lock.reading(query);
+        return wiring.lock.reading(query);
     }
 
     /** Compacts all objects at once, for a host that knows what its replicas have. Makes no event. */
     @InternalApi
     public void compact(Stability stability) {
-        lock.run(() -> {
-            lock.checkReady();
-            automation.compactor().compact(stability);
+        wiring.lock.run(() -> {
+            wiring.lock.checkReady();
+            wiring.automation.compactor().compact(stability);
         });
     }
 
@@ -771,9 +448,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public boolean compact(Collection<VersionVector> versions) {
         versions.forEach(version -> Objects.requireNonNull(version, "version"));
-        return lock.call(() -> {
-            lock.checkReady();
-            return automation.compactor().compact(versions);
+        return wiring.lock.call(() -> {
+            wiring.lock.checkReady();
+            return wiring.automation.compactor().compact(versions);
         });
     }
 
@@ -788,8 +465,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public void expire() {
         boolean isLeft = true;
         while (isLeft) {
-            isLeft = lock.maintaining(() -> {
-                boolean more = expiry.expireNow();
+            isLeft = wiring.lock.maintaining(() -> {
+                boolean more = wiring.expiry.expireNow();
                 objects.finishUpdate();
                 return more;
             });
@@ -800,13 +477,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @InternalApi
     public void tick() {
         try {
-            lock.maintaining(() -> {
-                upkeep.onTick();
+            wiring.lock.maintaining(() -> {
+                wiring.upkeep.onTick();
                 return objects.finishUpdate();
             });
             compaction().advance();
         } catch (IllegalStateException failure) {
-            if (lock.isOpen()) {
+            if (wiring.lock.isOpen()) {
                 throw failure;
             }
         }
@@ -824,10 +501,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public void retire(ReplicaId gone) {
         Objects.requireNonNull(gone, "gone");
-        lock.changing(() -> {
-            for (ReplicaId identity : succession.members().endedWith(gone)) {
-                retirement.retire(identity);
-                automation.compactor().absent(identity);
+        wiring.lock.changing(() -> {
+            for (ReplicaId identity : wiring.succession.members().endedWith(gone)) {
+                wiring.retirement.retire(identity);
+                wiring.automation.compactor().absent(identity);
             }
             return objects.finishUpdate();
         });
@@ -849,9 +526,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Map<String, BigInteger> reclaimRights(ReplicaId gone) {
         Objects.requireNonNull(gone, "gone");
-        return lock.changing(() -> {
+        return wiring.lock.changing(() -> {
             Map<String, BigInteger> taken =
-                    reclaiming.reclaim(succession.members().endedWith(gone));
+                    wiring.reclaiming.reclaim(wiring.succession.members().endedWith(gone));
             objects.finishUpdate();
             return taken;
         });
@@ -859,22 +536,23 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /** {@return the means to pass the identity of a replica without storage to another one when it ends} */
     public Succession succession() {
-        return succession;
+        return wiring.succession;
     }
 
     /** {@return the current statistics of this replica} */
     public ReplicaStats stats() {
-        return lock.call(() -> ReplicaStats.of(state, lock.calls.failures(), waiters.count(), journal.hasFailed()));
+        return wiring.lock.call(() -> ReplicaStats.of(
+                wiring.state, wiring.lock.calls.failures(), wiring.waiters.count(), wiring.journal.hasFailed()));
     }
 
     /** {@return the objects that cannot be read until a class or type is registered, with what is missing; they are kept and forwarded} */
     public List<Refusal> unreadable() {
-        return lock.call(() -> unreadable.refusals());
+        return wiring.lock.call(() -> wiring.unreadable.refusals());
     }
 
     /** {@return the names that replicas have created with different types, sorted; replicas with the same events return the same} */
     public List<TypeConflict> typeConflicts() {
-        return lock.call(() -> conflicts.all());
+        return wiring.lock.call(() -> wiring.conflicts.all());
     }
 
     /**
@@ -885,12 +563,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Subscription onTypeConflict(Consumer<? super TypeConflict> listener) {
         Objects.requireNonNull(listener, "listener");
-        return lock.changing(() -> conflicts.add(listener));
+        return wiring.lock.changing(() -> wiring.conflicts.add(listener));
     }
 
     /** {@return the threads that call the listeners, and whether they keep up} */
     public ListenerCalls listenerCalls() {
-        return new ListenerCalls(lock.calls);
+        return new ListenerCalls(wiring.lock.calls);
     }
 
     /**
@@ -900,7 +578,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @return the reason; empty if neither has happened
      */
     public Optional<String> storageFailure() {
-        return journal.failure();
+        return wiring.journal.failure();
     }
 
     /**
@@ -909,7 +587,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @return the received and expected objects; empty if at most a thousand are in transit
      */
     public Optional<CatchUp> catchUp() {
-        return lock.call(() -> protocol == null ? Optional.empty() : protocol.synchronizer.catchUp());
+        return wiring.catchUp();
     }
 
     /**
@@ -921,8 +599,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Optional<Explanation> explain(String name) {
         ObjectNames.check(name);
-        return lock.reading(
-                () -> state.objects().find(name).filter(ObjectEntry::isUsed).map(explanations()::of));
+        return wiring.lock.reading(() ->
+                wiring.state.objects().find(name).filter(ObjectEntry::isUsed).map(wiring.explanations()::of));
     }
 
     /**
@@ -931,21 +609,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     @InternalApi
     public void trim() {
-        lock.run(() -> {
-            if (protocol != null && !protocol.hasListeners && protocol.synchronizer.isIdle()) {
-                protocol = null;
-            }
-        });
+        wiring.trim();
     }
 
     /** Completes a snapshot that is due, and closes the storage. Handles can still be read. Closing twice has no effect. */
     @Override
     public void close() {
-        lock.close(() -> {
-            upkeep.beforeClose();
-            waiters.wakeAll();
-            objects.closeListeners.close();
-        });
+        wiring.close();
     }
 
     /** Calls a listener when this replica is closed, or at once if the closing has begun. */
@@ -957,144 +627,34 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /** {@return whether the calling thread can change the replica} */
     @InternalApi
     public boolean isOpen() {
-        return lock.isOpen();
+        return wiring.lock.isOpen();
     }
 
     /** {@return the read token, or nothing while peers may know other events under its numbers, as after a restored backup} */
     @InternalApi
     public Optional<ReadToken> unambiguousToken() {
-        return lock.call(() -> unconfirmed.existBefore(Long.MAX_VALUE) ? Optional.empty() : Optional.of(readToken()));
+        return wiring.lock.call(
+                () -> wiring.unconfirmed.existBefore(Long.MAX_VALUE) ? Optional.empty() : Optional.of(readToken()));
     }
 
     /** {@return whether this replica is open and has the events of a peer's token, also in its storage if it has one} */
     @InternalApi
     public boolean hasStored(ReadToken token) {
-        boolean hasEvents = lock.call(() -> lock.isOpen()
-                && state.beyond().reflects(token.events)
-                && !unconfirmed.existBefore(token.upTo().get(state.id()) + 1));
-        return hasEvents && journal.isForced();
+        boolean hasEvents = wiring.lock.call(() -> wiring.lock.isOpen()
+                && wiring.state.beyond().reflects(token.events)
+                && !wiring.unconfirmed.existBefore(token.upTo().get(wiring.state.id()) + 1));
+        return hasEvents && wiring.journal.isForced();
     }
 
     /** {@return the inner parts, for the code that hosts replicas} */
     @InternalApi
     @SuppressWarnings("exports") // only the package host calls it
     public ReplicaParts parts() {
-        return new Parts();
-    }
-
-    private final class Parts implements ReplicaParts {
-
-        @Override
-        public ReplicaState state() {
-            return state;
-        }
-
-        @Override
-        public ReplicaLock lock() {
-            return lock;
-        }
-
-        @Override
-        public Updates updates() {
-            return updates;
-        }
-
-        @Override
-        public UnreadableObjects unreadable() {
-            return unreadable;
-        }
-
-        @Override
-        public Automation automation() {
-            return automation;
-        }
-
-        @Override
-        public Expiry expiry() {
-            return expiry;
-        }
-
-        @Override
-        public Uploads uploads() {
-            return new Uploads(state, unreadable, updates, clock::correct);
-        }
-
-        @Override
-        public List<Refusal> refusals() {
-            return Replica.this.unreadable();
-        }
-
-        @Override
-        public Reaction receiveTrusted(byte[] message) {
-            return atAnyTime(() -> decoder().decode(message));
-        }
-
-        @Override
-        public Reaction receiveTrusted(Incoming message) {
-            return atAnyTime(() -> message);
-        }
-
-        private Reaction atAnyTime(Supplier<Incoming> message) {
-            Reaction[] reaction = new Reaction[1];
-            state.settings()
-                    .clock()
-                    .acceptingAnyTime(() -> reaction[0] = protocol().reception.receive(message.get()));
-            return reaction[0];
-        }
-
-        @Override
-        public <R> R importing(Supplier<R> reception) {
-            return Replica.this.importing(reception);
-        }
-
-        @Override
-        public void imported(VersionVector before) {
-            Replica.this.imported(before);
-        }
-
-        @Override
-        public void exportTo(Path file, ClassLayouts classes) {
-            Replica.this.exportTo(file, classes);
-        }
-
-        @Override
-        public Optional<List<byte[]>> deltasSince(VersionVector seen, LongPredicate fits) {
-            return deltasUnderLock(seen, fits);
-        }
-
-        @Override
-        public void know(CrdtType<?, ?, ?> type) {
-            objects.know(type);
-        }
-
-        @Override
-        public boolean finishUpdate() {
-            return objects.finishUpdate();
-        }
-
-        @Override
-        public List<ObjectImage<?, ?, ?>> images() {
-            return objects.images();
-        }
-
-        @Override
-        public void rewind(Set<String> names, ObjectStore wanted) {
-            objects.rewind(state, names, wanted);
-        }
-
-        @Override
-        public void removeTraces() {
-            objects.removeTraces();
-        }
-
-        @Override
-        public void close() {
-            Replica.this.close();
-        }
+        return new WiredParts(wiring);
     }
 
     /** Returns the state, for tests. */
     ReplicaState state() {
-        return state;
+        return wiring.state;
     }
 }

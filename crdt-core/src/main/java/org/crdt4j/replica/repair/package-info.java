@@ -19,7 +19,7 @@
  * <ul>
  *   <li>A repair is made of ordinary new events. Old events never change, since peers may have them.
  *   <li>Of two diverged replicas only one makes the events, or a counter would count twice.
- *   <li>Only {@code Replica} names this package.
+ *   <li>Only the package {@code replica} names this package.
  * </ul>
  */
 @NullMarked

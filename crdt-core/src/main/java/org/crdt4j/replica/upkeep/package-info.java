@@ -2,7 +2,7 @@
 /**
  * The one interface for work that a replica does by itself: after a write, after a message, before {@code deltasSince}, or at intervals.
  *
- * <p>A feature implements the methods of {@code Upkeep} that it needs, and is listed in the constructor of {@code Replica}. Features
+ * <p>A feature implements the methods of {@code Upkeep} that it needs, and is listed in the constructor of {@code ReplicaWiring}. Features
  * that follow writes are also in a second, shorter list there, so that an update pays for no others.
  *
  * <p>Invariants:

@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.time.Clock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.compaction.Automation;
+import org.crdt4j.replica.compaction.Compactor;
+import org.crdt4j.replica.compaction.ForgetAfter;
+import org.crdt4j.replica.compaction.LateChanges;
+import org.crdt4j.replica.compaction.Retention;
+import org.crdt4j.replica.compaction.TraceWarning;
+import org.crdt4j.replica.compaction.Unattended;
+import org.crdt4j.replica.exchange.Incoming;
+import org.crdt4j.replica.exchange.Waiters;
+import org.crdt4j.replica.expiry.Expiry;
+import org.crdt4j.replica.identity.RetirementCoordinator;
+import org.crdt4j.replica.identity.UnconfirmedEvents;
+import org.crdt4j.replica.inspect.Explanations;
+import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.journal.Recovery;
+import org.crdt4j.replica.large.Assemblies;
+import org.crdt4j.replica.listen.Backlog;
+import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.parts.Role;
+import org.crdt4j.replica.repair.ClockCorrection;
+import org.crdt4j.replica.repair.Mending;
+import org.crdt4j.replica.rights.Reclaiming;
+import org.crdt4j.replica.rights.RightsRequests;
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ReplicaSettings;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.KnownTypes;
+import org.crdt4j.replica.unreadable.TypeConflicts;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.crdt4j.replica.upkeep.Upkeep;
+import org.crdt4j.replica.write.ObjectLookup;
+import org.crdt4j.replica.write.ReplicaLock;
+import org.crdt4j.replica.write.Updates;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the parts of one replica, connects them and restores the stored state. {@link Replica} is the API in front of them. */
+final class ReplicaWiring {
+
+    /* One lock guards the state and the counters; only readers of single objects do not take it, see Visibility. Application code is called through the
+     * callback queue, after the lock is released. An event is stored before its calls are queued, and the storage is forced, without the lock, before
+     * any call or message publishes the event. */
+
+    final String name;
+    final Journal journal;
+    final ReplicaLock lock;
+
+    final ReplicaState state;
+    final Waiters waiters;
+    final Listeners listeners;
+    final Updates updates;
+    final Upkeep upkeep;
+    final Mending mending;
+    final Expiry expiry;
+    final Reclaiming reclaiming;
+    final ClockCorrection clock;
+    final LiveObjects objects;
+    final RetirementCoordinator retirement;
+    final UnreadableObjects unreadable;
+    final TypeConflicts conflicts;
+    final UnconfirmedEvents unconfirmed;
+    final Succession succession;
+    final Automation automation;
+    final Assemblies assemblies;
+    final ObjectLookup lookup;
+
+    /* null until a message is received or made, and after trim; guarded by the lock */
+    private @Nullable Protocol protocol;
+
+    /* Wires the packages below this one; docs/internals/ARCHITECTURE.md has their order. Each part uses only those that are created before it. */
+    ReplicaWiring(ReplicaBuilder builder) {
+        name = builder.name;
+        Clock time = builder.time;
+
+        /* the state, and what guards, stores and reports it */
+        ReplicaId id = Recovery.identity(builder.storage, builder.codec, builder.id, builder.identities);
+        ReplicaSettings settings = builder.settings();
+        state = new ReplicaState(id, settings);
+        assemblies = new Assemblies(settings.batchLimits(), settings.secret());
+        lock = new ReplicaLock(
+                name, created -> new Journal(builder.storage, state, assemblies, created), builder::callbacks);
+        journal = lock.journal;
+        unconfirmed = new UnconfirmedEvents(state, journal);
+        waiters = new Waiters(state.beyond(), lock);
+        listeners = newListeners();
+
+        KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
+        unreadable = new UnreadableObjects(name, state, types);
+        conflicts = new TypeConflicts(name, state, lock.calls);
+
+        /* changes of the application */
+        lookup = new ObjectLookup(settings, state.identity(), state.objects(), state.valueChecks(), unreadable);
+        updates = new Updates(state, lock, () -> protocol().replies.digest(false), journal, listeners);
+
+        /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
+        clock = new ClockCorrection(name, state, updates, lookup);
+        Retention retention =
+                new Retention(state, time, builder.retention, () -> unconfirmed.existBefore(Long.MAX_VALUE));
+        retirement = new RetirementCoordinator(
+                state, unconfirmed, lock, waiters, updates, journal, time, builder.identities);
+        automation = newAutomation(builder);
+        RoleParts role = partsOfRole(builder, retention);
+        succession = new Succession(retirement, automation);
+        RightsRequests rights =
+                new RightsRequests(state, lock, updates, time, retirement.handover()::lend, succession::hasData);
+        reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
+        ForgetAfter forgetting = builder.forgetting();
+        long notesKeptMillis = forgetting == null ? Long.MAX_VALUE : forgetting.millis();
+        expiry = new Expiry(
+                state,
+                updates,
+                lookup,
+                listeners,
+                journal,
+                time,
+                builder.expiresObjects ? builder.timesToLive : Map.of(),
+                notesKeptMillis,
+                role.hasHost);
+        mending = new Mending(state, updates, listeners);
+
+        /* The order of the upkeep has these reasons:
+         * - The clock is corrected first, since the events of the other parts take their time from it.
+         * - Expiry empties objects, and retention then sees them in the same round.
+         * - Retirement and handover settle the identity before rights and mending make events. A replica with an event can adopt no identity.
+         * - Automation follows retirement, so that compaction stops waiting for the replicas that are retired.
+         * - Unattended compaction follows the parts that change objects, and the journal is last, so that a snapshot has all their changes.
+         * Reclaiming, conflicts, late changes and the warning about traces only report. */
+        upkeep = Upkeep.inOrder(
+                lock,
+                clock,
+                expiry,
+                reclaiming,
+                retention,
+                retirement,
+                retirement.handover(),
+                rights,
+                conflicts,
+                automation,
+                role.lateChanges,
+                role.traceWarning,
+                mending,
+                role.unattended,
+                journal);
+        Upkeep ofWrites = Upkeep.inOrder(lock, clock, conflicts, role.lateChanges, role.unattended, journal);
+        objects = new LiveObjects(
+                state.objects(),
+                state.visibility(),
+                state.foreignClasses(),
+                lock,
+                updates,
+                listeners,
+                lookup,
+                rights,
+                succession::members,
+                ofWrites);
+
+        restore(builder.storage);
+        expiry.opened(builder.maxSkew);
+        state.takeLateChanges(); // they were reported when they arrived
+        upkeep.afterOpening();
+        lock.opened();
+        journal.snapshots.opened();
+    }
+
+    Protocol protocol() {
+        lock.assertHeld();
+        if (protocol == null) {
+            protocol = new Protocol(this);
+        }
+        return protocol;
+    }
+
+    Protocol listenedTo() {
+        return lock.call(() -> {
+            protocol().hasListeners = true;
+            return protocol();
+        });
+    }
+
+    Incoming.Decoder decoder() {
+        return new Incoming.Decoder(state.settings(), assemblies, lock);
+    }
+
+    Explanations explanations() {
+        return new Explanations(state.settings(), state.received(), state.history());
+    }
+
+    /** All that depends on the {@link Role} of the replica. */
+    private record RoleParts(boolean hasHost, Upkeep lateChanges, Upkeep traceWarning, Upkeep unattended) {}
+
+    private RoleParts partsOfRole(ReplicaBuilder builder, Retention retention) {
+        return switch (builder.role) {
+            case INDEPENDENT -> independent(builder, retention);
+            case HOSTED -> new RoleParts(true, newLateChanges(builder), Upkeep.NONE, Upkeep.NONE);
+            case COPY -> new RoleParts(true, Upkeep.NONE, Upkeep.NONE, Upkeep.NONE);
+        };
+    }
+
+    private RoleParts independent(ReplicaBuilder builder, Retention retention) {
+        ForgetAfter forgetAfter = builder.forgetting();
+        if (forgetAfter != null && forgetAfter.isByAgeAlone()) {
+            automation.switchOnForAnyTransport();
+        }
+        boolean isDefault = forgetAfter == null && builder.compactsAutomatically;
+        TraceWarning warning = isDefault ? new TraceWarning(name, state) : null;
+        return new RoleParts(
+                false,
+                newLateChanges(builder),
+                warning == null ? Upkeep.NONE : warning,
+                new Unattended(state, journal, builder.time, retention, automation, warning));
+    }
+
+    private Upkeep newLateChanges(ReplicaBuilder builder) {
+        return new LateChanges(name, state, lock.calls, builder.lateChangeListeners);
+    }
+
+    private Automation newAutomation(ReplicaBuilder builder) {
+        Clock time = builder.time;
+        long patience = builder.patienceMillis;
+        ForgetAfter forgetAfter = builder.forgetting();
+        return new Automation(
+                state.received(),
+                builder.compactsAutomatically,
+                forgetAfter != null,
+                () -> new Compactor(
+                        state,
+                        updates,
+                        time,
+                        patience,
+                        forgetAfter,
+                        retirement.handover()::ended,
+                        unconfirmed::areUnsent,
+                        () -> state.counters().get(Metric.LOCAL_EVENTS) > 0));
+    }
+
+    private Listeners newListeners() {
+        Backlog backlog = new Backlog(state.settings(), state.identity());
+        return new Listeners(state.objects(), state.beyond(), state.visibility(), backlog, lock, lock.calls);
+    }
+
+    private void restore(Storage storage) {
+        ReplicaId before = journal.keepsNothing()
+                ? state.id()
+                : new Recovery(state, protocol().synchronizer, unreadable, assemblies).restore(storage, journal);
+        boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
+        retirement.opened(before, isGone);
+        if (storage.isCopy() && before != null && before.id() != state.id().id()) {
+            automation.compactor().copiedFrom(before, original -> {
+                retirement.retireOriginal(original);
+                automation.compactor().absent(original);
+            });
+        }
+        mending.succeed(before);
+        conflicts.check();
+    }
+
+    /* makes the replica ready to answer, and returns the complete version */
+    VersionVector prepare(VersionVector seen) {
+        Objects.requireNonNull(seen, "seen");
+        upkeep.beforeDeltas(seen);
+        return state.received().complete(seen);
+    }
+
+    Optional<CatchUp> catchUp() {
+        return lock.call(() -> protocol == null ? Optional.empty() : protocol.synchronizer.catchUp());
+    }
+
+    void trim() {
+        lock.run(() -> {
+            if (protocol != null && !protocol.hasListeners && protocol.synchronizer.isIdle()) {
+                protocol = null;
+            }
+        });
+    }
+
+    void close() {
+        lock.close(() -> {
+            upkeep.beforeClose();
+            waiters.wakeAll();
+            objects.closeListeners.close();
+        });
+    }
+}

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayouts;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.replica.compaction.Automation;
+import org.crdt4j.replica.exchange.ExchangeFile;
+import org.crdt4j.replica.exchange.Incoming;
+import org.crdt4j.replica.expiry.Expiry;
+import org.crdt4j.replica.listen.ObjectImage;
+import org.crdt4j.replica.parts.ReplicaParts;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.Export;
+import org.crdt4j.replica.sync.Replies;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.crdt4j.replica.upload.Uploads;
+import org.crdt4j.replica.write.ReplicaLock;
+import org.crdt4j.replica.write.Updates;
+
+/** Gives a host the inner parts of a replica, and has the steps that hosts share with {@link Replica}. */
+final class WiredParts implements ReplicaParts {
+
+    private final ReplicaWiring wiring;
+
+    WiredParts(ReplicaWiring wiring) {
+        this.wiring = wiring;
+    }
+
+    @Override
+    public ReplicaState state() {
+        return wiring.state;
+    }
+
+    @Override
+    public ReplicaLock lock() {
+        return wiring.lock;
+    }
+
+    @Override
+    public Updates updates() {
+        return wiring.updates;
+    }
+
+    @Override
+    public UnreadableObjects unreadable() {
+        return wiring.unreadable;
+    }
+
+    @Override
+    public Automation automation() {
+        return wiring.automation;
+    }
+
+    @Override
+    public Expiry expiry() {
+        return wiring.expiry;
+    }
+
+    @Override
+    public Uploads uploads() {
+        return new Uploads(wiring.state, wiring.unreadable, wiring.updates, wiring.clock::correct);
+    }
+
+    @Override
+    public List<Refusal> refusals() {
+        return wiring.lock.call(wiring.unreadable::refusals);
+    }
+
+    @Override
+    public Reaction receiveTrusted(byte[] message) {
+        return atAnyTime(() -> wiring.decoder().decode(message));
+    }
+
+    @Override
+    public Reaction receiveTrusted(Incoming message) {
+        return atAnyTime(() -> message);
+    }
+
+    private Reaction atAnyTime(Supplier<Incoming> message) {
+        Reaction[] reaction = new Reaction[1];
+        wiring.state
+                .settings()
+                .clock()
+                .acceptingAnyTime(
+                        () -> reaction[0] = wiring.protocol().reception.receive(message.get()));
+        return reaction[0];
+    }
+
+    @Override
+    public <R> R importing(Supplier<R> reception) {
+        return wiring.lock.receiving(() -> wiring.mending.importing(reception));
+    }
+
+    @Override
+    public void imported(VersionVector before) {
+        wiring.lock.change(() -> {
+            VersionVector known = wiring.state.received().complete(before);
+            wiring.expiry.imported(wiring.state.history().index().since(known), known);
+        });
+    }
+
+    /* An export has the state, since single changes do not show the importer the order of a text. */
+    @Override
+    public void exportTo(Path file, ClassLayouts classes) {
+        List<byte[]> notices = new ArrayList<>();
+        Replies replies = wiring.lock.changing(() -> {
+            notices.addAll(wiring.protocol().refusedHere.noticesFor(wiring.prepare(VersionVector.empty())));
+            return wiring.protocol().replies;
+        });
+        ExchangeFile.write(file, classes, out -> {
+            Export.write(replies, out);
+            notices.forEach(out);
+        });
+    }
+
+    @Override
+    public Optional<List<byte[]>> deltasSince(VersionVector seen, LongPredicate fits) {
+        List<byte[]> messages = new ArrayList<>();
+        long bytes = 0;
+        for (Iterator<byte[]> answer = wiring.protocol().replies.deltas(wiring.prepare(seen)); answer.hasNext(); ) {
+            byte[] message = answer.next();
+            messages.add(message);
+            bytes += message.length;
+            if (!fits.test(bytes)) {
+                return Optional.empty();
+            }
+        }
+        messages.addAll(wiring.protocol().refusedHere.noticesFor(seen));
+        return Optional.of(messages);
+    }
+
+    @Override
+    public void know(CrdtType<?, ?, ?> type) {
+        wiring.objects.know(type);
+    }
+
+    @Override
+    public boolean finishUpdate() {
+        return wiring.objects.finishUpdate();
+    }
+
+    @Override
+    public List<ObjectImage<?, ?, ?>> images() {
+        return wiring.objects.images();
+    }
+
+    @Override
+    public void rewind(Set<String> names, ObjectStore wanted) {
+        wiring.objects.rewind(wiring.state, names, wanted);
+    }
+
+    @Override
+    public void removeTraces() {
+        wiring.objects.removeTraces();
+    }
+
+    @Override
+    public void close() {
+        wiring.close();
+    }
+}
