@@ -4,6 +4,7 @@ package org.crdt4j.replica;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -622,6 +623,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @InternalApi
     public Subscription onClose(Runnable listener) {
         return objects.onClose(listener);
+    }
+
+    /** {@return the time of the replica's clock, in whole milliseconds} */
+    @InternalApi
+    public Instant wallTime() {
+        return Instant.ofEpochMilli(wiring.state.settings().clock().wallMillis());
     }
 
     /** {@return whether the calling thread can change the replica} */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -61,6 +62,7 @@ public final class GossipNode implements AutoCloseable {
     private final NodeRecorder recorder;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final PeerFutures futures;
+    private final Completeness completeness;
     private final CompletableFuture<Long> remaining = new CompletableFuture<>();
 
     private GossipNode(
@@ -76,6 +78,7 @@ public final class GossipNode implements AutoCloseable {
         this.subscriptions = subscriptions;
         links = new Links(driver);
         futures = new PeerFutures(driver);
+        completeness = new Completeness(driver, () -> replica().wallTime());
     }
 
     /**
@@ -254,6 +257,33 @@ public final class GossipNode implements AutoCloseable {
      */
     public CompletableFuture<Void> catchUp(int peers, Duration timeout) {
         return futures.await(true, peers, timeout);
+    }
+
+    /**
+     * Catches up with all nodes, and returns the time up to which the replica has every change that any of them has made. If that does not
+     * succeed in time, it returns the time of the last success, and logs the cause. So the time stands still on both sides of a partition,
+     * however long that lasts, and while a listed node is down.
+     *
+     * <pre>{@code
+     * Instant complete = node.completeAsOf(List.of("eu", "us", "asia"), Duration.ofSeconds(5));
+     * }</pre>
+     *
+     * <p>You list the nodes, because a node cannot know of members that it has forgotten or never met. Members that are not listed are
+     * waited for only while they are known to run. The node needs a direct link to each member, and opens these in a large cluster.
+     *
+     * <p>The time is read from the clock of this replica, so allow for the difference between the clocks of your nodes. Changes that were
+     * lost with their node, or that are still in a file or at a client, are not covered. Do not call this inside an update or a query.
+     *
+     * @param nodes the names of the replicas of all nodes that may write, including this one. List a name as often as processes use it at
+     *     the same time. Add a node before its first write, and remove it when it has ended for good
+     * @param timeout the longest time to wait; zero asks no node and returns the time of the last success. The wait also ends when the node
+     *     stops, or when the thread is interrupted, which stays set
+     * @return the time, in whole milliseconds; {@link Instant#EPOCH} if there was no success since this node started, or if the clock was
+     *     set back behind the last one
+     * @throws IllegalArgumentException if the list is empty or the timeout is negative
+     */
+    public Instant completeAsOf(Collection<String> nodes, Duration timeout) {
+        return completeness.asOf(nodes, timeout);
     }
 
     /** {@return the counters of the node} */

@@ -94,6 +94,23 @@ final class NodeLog implements NodeListener {
         }
     }
 
+    /** Logs why {@link GossipNode#completeAsOf} has not advanced. */
+    void incomplete(List<String> absent, boolean hasData) {
+        String cause;
+        if (!absent.isEmpty()) {
+            cause = "the nodes " + absent
+                    + " are not running or cannot be reached. If one is gone for good, take it off the list";
+        } else if (hasData) {
+            cause =
+                    "it has not caught up with all members in time. Compare members() with peers(), and look for refused changes";
+        } else {
+            cause = "it does not have the data of its cluster yet";
+        }
+        if (isNews("incomplete")) {
+            LOGGER.log(Level.WARNING, "{0}: completeAsOf does not advance at this node, because {1}", name, cause);
+        }
+    }
+
     /** Logs refused bytes; called before {@link #rejected}, with more detail. */
     void refused(Link link, RejectReason reason, @Nullable String what) {
         if (isNews(reason.toString(), link.remote)) {

@@ -9,6 +9,7 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 
 /** The calls of the application that wait for a number of peers, by the numbers of their questions. Part of {@link Receipts}. */
@@ -19,10 +20,17 @@ final class PeerWaits {
      *
      * @param isRead whether this node has to get the events of the peers, and not the other way round
      * @param peers how many peers are needed
+     * @param counts which peers count
      * @param timeout the longest wait, in nanoseconds
      * @param outcome gets the number of peers that were reached, outside the lock of the engine
      */
-    record Request(boolean isRead, int peers, long timeout, IntConsumer outcome) {}
+    record Request(boolean isRead, int peers, Predicate<ReplicaId> counts, long timeout, IntConsumer outcome) {
+
+        /** Creates a request for which every peer counts. */
+        Request(boolean isRead, int peers, long timeout, IntConsumer outcome) {
+            this(isRead, peers, peer -> true, timeout, outcome);
+        }
+    }
 
     private record Wait(long question, Request request, long deadline, List<ReplicaId> reached) {}
 
@@ -75,6 +83,9 @@ final class PeerWaits {
             return;
         }
         for (Wait wait : List.copyOf(waits.subMap(after, false, upTo, true).values())) {
+            if (!wait.request().counts().test(peer)) {
+                continue;
+            }
             // A peer that has restarted from its storage may have another incarnation, and is still one copy.
             wait.reached().removeIf(counted -> counted.id() == peer.id());
             wait.reached().add(peer);

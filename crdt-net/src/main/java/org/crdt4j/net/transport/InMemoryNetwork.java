@@ -4,25 +4,36 @@ package org.crdt4j.net.transport;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A network within one process, for tests: without sockets or ports of the machine, and with writes that get lost on request.
+ * A network within one process, for tests: without sockets or ports of the machine, and with lost writes and partitions on request.
  *
- * <p>All nodes of a test use the {@link #transport()} of the same network. A write arrives whole or, at the configured rate, not at all; a
+ * <p>Each node of a test uses a {@link #transport()} of the same network. A write arrives whole or, at the configured rate, not at all; a
  * node writes whole frames, so the receiver misses messages but never gets damaged ones. Which writes of a connection are lost depends only
  * on the random source, as long as one thread writes at a time. Thread-safe.
  */
 public final class InMemoryNetwork {
     private final Lock lock = new ReentrantLock();
     private final Map<PeerAddress, InMemoryEndpoint> endpoints = new HashMap<>();
+    private final Set<Route> routes = ConcurrentHashMap.newKeySet();
+
+    /** The group of each address that is cut off. Two addresses reach each other if they have the same group, or none. */
+    private final Map<PeerAddress, Set<PeerAddress>> groups = new HashMap<>();
+
     private final RandomGenerator random;
     private int lastPort;
     private double loss;
@@ -36,7 +47,7 @@ public final class InMemoryNetwork {
         this.random = random;
     }
 
-    /** Returns the transport that connects a node to this network. */
+    /** Returns a new transport, which connects a node to this network. */
     public InMemoryTransport transport() {
         return new InMemoryTransport(this);
     }
@@ -58,14 +69,77 @@ public final class InMemoryNetwork {
         }
     }
 
-    Transport.Endpoint bind(PeerAddress wanted) throws IOException {
+    /**
+     * Cuts nodes off, so that they reach only each other. Their connections to all other nodes break, and new ones fail in both directions.
+     * The cut also holds for a node that starts at one of these addresses later.
+     *
+     * @param nodes the addresses on which they listen
+     * @throws IllegalStateException if one of them shares its {@link #transport()} with another running node, so that their connections
+     *     cannot be told apart
+     */
+    public void cutOff(PeerAddress... nodes) {
+        Set<PeerAddress> group = Set.copyOf(List.of(nodes));
+        regroup(() -> {
+            endpoints.values().forEach(endpoint -> checkUnshared(endpoint, group));
+            group.forEach(node -> groups.put(node, group));
+        });
+    }
+
+    /**
+     * Returns a node to those that are not cut off. The nodes connect when one of them dials again.
+     *
+     * @param node the address on which it listens
+     */
+    public void heal(PeerAddress node) {
+        Objects.requireNonNull(node, "node");
+        regroup(() -> groups.remove(node));
+    }
+
+    /** Ends every cut. */
+    public void healAll() {
+        regroup(groups::clear);
+    }
+
+    private void regroup(Runnable change) {
+        lock.lock();
+        try {
+            change.run();
+            for (Route route : routes) {
+                if (isCut(route.from(), route.to())) {
+                    route.there().close();
+                    route.back().close();
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isCut(@Nullable PeerAddress from, PeerAddress to) {
+        return !Objects.equals(groups.get(from), groups.get(to));
+    }
+
+    private void checkUnshared(InMemoryEndpoint one, Set<PeerAddress> cut) {
+        for (InMemoryEndpoint other : endpoints.values()) {
+            if (other != one
+                    && other.owner == one.owner
+                    && (cut.contains(one.address) || cut.contains(other.address))) {
+                throw new IllegalStateException("the nodes at " + one.address + " and " + other.address
+                        + " share a transport, so neither can be cut off: call transport() once for each node");
+            }
+        }
+    }
+
+    Transport.Endpoint bind(InMemoryTransport owner, PeerAddress wanted) throws IOException {
         lock.lock();
         try {
             PeerAddress address = wanted.port() == 0 ? new PeerAddress(wanted.host(), ++lastPort) : wanted;
             if (endpoints.containsKey(address)) {
                 throw new BindException("cannot listen on " + address + ": the address is in use");
             }
-            InMemoryEndpoint endpoint = new InMemoryEndpoint(this, address);
+            InMemoryEndpoint endpoint = new InMemoryEndpoint(this, owner, address);
+            checkUnshared(endpoint, groups.keySet());
+            owner.boundTo = address;
             endpoints.put(address, endpoint);
             return endpoint;
         } finally {
@@ -73,17 +147,22 @@ public final class InMemoryNetwork {
         }
     }
 
-    Transport.Connection connect(PeerAddress address) throws IOException {
+    Transport.Connection connect(InMemoryTransport dialer, PeerAddress address) throws IOException {
         lock.lock();
         try {
+            if (isCut(dialer.boundTo, address)) { // a ConnectException would tell the node that no process runs there
+                throw new NoRouteToHostException("the network is cut between this node and " + address);
+            }
             InMemoryEndpoint endpoint = endpoints.get(address);
             if (endpoint == null) {
                 throw new ConnectException("no node listens on " + address);
             }
             Pipe there = new Pipe();
             Pipe back = new Pipe();
-            endpoint.arrive(new InMemoryConnection(this, new PeerAddress("dialer", ++lastPort), there, back));
-            return new InMemoryConnection(this, address, back, there);
+            Route route = new Route(dialer.boundTo, address, there, back);
+            routes.add(route);
+            endpoint.arrive(new InMemoryConnection(this, route, new PeerAddress("dialer", ++lastPort), there, back));
+            return new InMemoryConnection(this, route, address, back, there);
         } finally {
             lock.unlock();
         }
@@ -107,15 +186,20 @@ public final class InMemoryNetwork {
         }
     }
 
+    /** A connection that neither end has closed. It has no origin if the transport that dialed has never listened. */
+    private record Route(@Nullable PeerAddress from, PeerAddress to, Pipe there, Pipe back) {}
+
     private static final class InMemoryEndpoint implements Transport.Endpoint {
         private final InMemoryNetwork network;
+        private final InMemoryTransport owner;
         private final PeerAddress address;
         private final Lock lock = new ReentrantLock();
         private final Condition arrival = lock.newCondition();
         private final Deque<InMemoryConnection> waiting = new ArrayDeque<>();
         private boolean closed;
 
-        InMemoryEndpoint(InMemoryNetwork network, PeerAddress address) {
+        InMemoryEndpoint(InMemoryNetwork network, InMemoryTransport owner, PeerAddress address) {
+            this.owner = owner;
             this.network = network;
             this.address = address;
         }
@@ -166,7 +250,7 @@ public final class InMemoryNetwork {
         }
     }
 
-    private record InMemoryConnection(InMemoryNetwork network, PeerAddress remote, Pipe in, Pipe out)
+    private record InMemoryConnection(InMemoryNetwork network, Route route, PeerAddress remote, Pipe in, Pipe out)
             implements Transport.Connection {
 
         @Override
@@ -188,6 +272,7 @@ public final class InMemoryNetwork {
 
         @Override
         public void close() {
+            network.routes.remove(route);
             in.close();
             out.finish();
         }

@@ -3,10 +3,15 @@ package org.crdt4j.net.transport;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** The transport of an {@link InMemoryNetwork}. */
 public final class InMemoryTransport implements Transport {
     private final InMemoryNetwork network;
+
+    /** The address from which this transport dials: the last on which it has listened. The lock of the network guards it. */
+    @Nullable
+    PeerAddress boundTo;
 
     /** Creates a transport for a network. */
     public InMemoryTransport(InMemoryNetwork network) {
@@ -15,12 +20,12 @@ public final class InMemoryTransport implements Transport {
 
     @Override
     public Endpoint bind(PeerAddress address) throws IOException {
-        return network.bind(address);
+        return network.bind(this, address);
     }
 
     @Override
     public Connection connect(PeerAddress address, Duration timeout) throws IOException {
-        return network.connect(address);
+        return network.connect(this, address);
     }
 
     /** Does nothing, because no byte leaves the process. */
