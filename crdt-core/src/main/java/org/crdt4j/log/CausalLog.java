@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A log that contains every post once, after the posts that it answers, in the same order at every replica (causal feed, causal log).
  *
+ * <p>It fits a chat whose authors write at the replicas. An item that is appended twice is there twice. For posts from
+ * a queue, with IDs, edits, deletions and pages, use {@link org.crdt4j.events.Feed}.
+ *
  * <p>By default, a post answers the newest posts that its author had seen, its parents; the author can also name other ones. A post is
  * <b>visible</b> when all of its parents are; until then it {@linkplain #waiting waits}. The visible posts are ordered as follows: the next
  * one is always the earliest, by time and dot, of those whose parents precede. Times are hybrid, so this is simply the order by time and

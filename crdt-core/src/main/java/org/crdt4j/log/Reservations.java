@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stock that can be oversold, with a ledger that decides which reservations it can serve (oversell ledger).
  *
+ * <p>It fits a small stock whose sales are each recorded once. It keeps all events, and cannot cancel a reservation.
+ * For orders from a queue, with IDs and cancellations, use {@link org.crdt4j.events.Stock}.
+ *
  * <p>Every replica restocks and reserves at any time, without communication. All events are put into one order, by time, then dot, and
  * decided in this order. A reservation is accepted if the stock restocked before it, minus the units accepted before it, is sufficient;
  * otherwise it is rejected and takes nothing. All replicas that have seen the same events decide alike. Of two concurrent reservations of

@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A map whose entries expire unless they are renewed, for instance for presence information (leased LWW-map).
  *
+ * <p>It fits entries that their owner writes as they happen. A write counts from its arrival, so for events that come
+ * late or twice, use {@link org.crdt4j.events.LatestValues}.
+ *
  * <p>The newest write of a key wins: the greatest time, then the greater replica identity, then the later event. A removal is a write, and
  * so is a renewal, which writes the value that its author saw again. A put that is concurrent with a renewal of the previous value
  * therefore wins only if it is later: each key should have one owner that puts and renews it.

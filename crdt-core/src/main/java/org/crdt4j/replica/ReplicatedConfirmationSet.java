@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * A handle of a set of confirmations that is pending until enough participants have confirmed. Once confirmed, it stays confirmed.
  * Thread-safe. See {@link ConfirmationSet}.
  *
+ * <p>It fits a limited number of decisions, since it cannot be deleted. For a stream of cases such as payments, with
+ * actions that survive a restart, use {@link org.crdt4j.events.Cases}.
+ *
  * @param <P> the participants; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  */
 public final class ReplicatedConfirmationSet<P> extends Handle<Confirmation<P>, ValueChange<Confirmation<P>>> {
@@ -78,7 +81,8 @@ public final class ReplicatedConfirmationSet<P> extends Handle<Confirmation<P>, 
 
     /**
      * Runs an action when enough participants have confirmed: immediately if they have, otherwise as soon as a local or received
-     * confirmation completes the set. The action runs once for each call of this method.
+     * confirmation completes the set. The action runs once for each call of this method. It waits only in the memory of this
+     * process: a restart loses it, and no other replica takes it over.
      *
      * @param action the action; called outside of any lock, so it may use the replica; an exception is counted, and the action is not
      * repeated

@@ -18,6 +18,9 @@ import org.crdt4j.map.ExpiringMap;
  * entries are removed at all replicas. Without a node, call {@link Replica#expire} at intervals. Thread-safe. See
  * {@link ExpiringMap}.
  *
+ * <p>It fits entries that their owner writes as they happen. A write counts from its arrival, so for events that come
+ * late or twice, use {@link org.crdt4j.events.LatestValues}.
+ *
  * <p>A new replica learns from its peers how much of each lease has passed, so replacing replicas does not keep an entry alive.
  *
  * <p>After a restart, a load or an import, a lease counts from the time of the write, and may last longer by the {@code maxSkew} of the replica. An

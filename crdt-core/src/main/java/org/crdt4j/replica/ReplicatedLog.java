@@ -18,6 +18,9 @@ import org.crdt4j.log.CausalLog;
  * A handle of a log that contains every post once, after the posts that it answers, in the same order at every replica. Late posts are
  * inserted between others; settled posts no longer move. Thread-safe. See {@link CausalLog}.
  *
+ * <p>It fits a chat whose authors write at the replicas. An item that is appended twice is there twice. For posts from
+ * a queue, with IDs, edits, deletions and pages, use {@link org.crdt4j.events.Feed}.
+ *
  * @param <E> the posted items; they must be immutable, and of a class that the codec knows
  */
 public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implements Iterable<E> {
@@ -53,7 +56,8 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * Appends a post with a given time, for events that carry their own, as an answer to the newest visible posts.
+     * Appends a post with a given time, for events that carry their own, as an answer to the newest visible posts. So a late post comes
+     * last. To put it at its own time, name an empty list of posts that it answers.
      *
      * @param time the time of the event, used to the millisecond
      * @return the unique name of the post

@@ -16,6 +16,9 @@ import org.crdt4j.log.Reservations;
 /**
  * A handle of a stock that can be oversold, with a ledger that decides, alike at every replica, which reservations are served and which
  * need a compensation. Thread-safe. See {@link Reservations}.
+ *
+ * <p>It fits a small stock whose sales are each recorded once. It keeps all events, and cannot cancel a reservation.
+ * For orders from a queue, with IDs and cancellations, use {@link org.crdt4j.events.Stock}.
  */
 public final class ReplicatedReservations extends Handle<Reservations.Book, Reservations.Change> {
 

@@ -28,7 +28,10 @@ import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of confirmations that waits until enough participants have confirmed: a payment, a booking, a rollout.
+ * A set of confirmations that waits until enough participants have confirmed, for instance a rollout.
+ *
+ * <p>It fits a limited number of decisions, since it cannot be deleted. For a stream of cases such as payments, with
+ * actions that survive a restart, use {@link org.crdt4j.events.Cases}.
  *
  * <p>The participants are sealed once, together with the number of confirmations required: all, or N. Confirmations may arrive before the
  * seal, by any participant at any replica; confirmations of others do not count. As soon as a replica knows enough of them, the set is

@@ -339,9 +339,12 @@ final class RecipesTest {
             bobsDevice.goOffline();
             Instant nine = morning.plusSeconds(3600);
             Instant ten = nine.plusSeconds(3600);
-            Reservation anns = ann.reservations("pumps").reserve(1, nine); // accepted, as far as she knows
-            Reservation bobs = bob.reservations("pumps").reserve(1, ten); // accepted, as far as he knows
+            Reservation anns =
+                    ann.reservations("pumps").reserveIfAvailable(1, nine).orElseThrow();
+            Reservation bobs =
+                    bob.reservations("pumps").reserveIfAvailable(1, ten).orElseThrow();
             assertTrue(anns.isAccepted() && bobs.isAccepted());
+            assertTrue(ann.reservations("pumps").reserveIfAvailable(1, ten).isEmpty());
             annsDevice.goOnline();
             bobsDevice.goOnline();
             bobsDevice.sync("depot");
