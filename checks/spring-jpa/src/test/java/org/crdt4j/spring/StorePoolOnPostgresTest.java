@@ -7,12 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import javax.sql.DataSource;
+import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The store's pool connects as the application's pool does. */
 @Tag("long")
@@ -42,7 +52,7 @@ final class StorePoolOnPostgresTest {
             application.setConnectionInitSql("set lock_timeout = '7s'");
             application.addDataSourceProperty("ApplicationName", "till");
             try (Connection ofRequest = application.getConnection();
-                    StorePool store = StorePool.beside(application, 1)) {
+                    StorePool store = StorePool.beside(application, 1, false)) {
                 assertEquals("shop", ask(store.source(), "show search_path"));
                 assertEquals("7s", ask(store.source(), "show lock_timeout"));
                 assertEquals("till", ask(store.source(), "show application_name"));
@@ -59,9 +69,55 @@ final class StorePoolOnPostgresTest {
         PostgresCluster.execute(url, "create user cy password 'first' connection limit 1");
         try (HikariDataSource application = poolOf("cy")) {
             assertEquals("cy", ask(application, "select current_user"));
-            try (StorePool store = StorePool.beside(application, 2)) {
+            try (StorePool store = StorePool.beside(application, 2, false)) {
                 assertSame(application, store.source());
             }
         }
+    }
+
+    @Test
+    void wrapperThatChoosesASchema_isNotBypassed() {
+        PostgresCluster.execute(url, "create user di password 'first'; create schema tenant authorization di");
+        try (HikariDataSource application = poolOf("di")) {
+            DataSource wrapper = new DelegatingDataSource(application) {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    Connection connection = super.getConnection();
+                    connection.setSchema("tenant");
+                    return connection;
+                }
+            };
+            assertSame(wrapper, StorePool.beside(wrapper, 1, true).source());
+        }
+    }
+
+    @Test
+    void ownStore_getsAWarningOnlyIfItMissesTheSchemaOfTheProperty() {
+        DataSource source = new DriverManagerDataSource(url);
+        String current = ask(source, "select current_schema()");
+        assertEquals(1, warningsOfSchema(JdbcStore.of(source).createSchema(), "other"));
+        assertEquals(1, warningsOfSchema(JdbcStore.of(source), "other"));
+        assertEquals(0, warningsOfSchema(JdbcStore.of(source), current));
+        assertEquals(0, warningsOfSchema(JdbcStore.of(source).inSchema(current), "other"));
+    }
+
+    private static long warningsOfSchema(JdbcStore store, String schema) {
+        Logger log = Logger.getLogger("org.crdt4j.spring");
+        List<String> lines = new CopyOnWriteArrayList<>();
+        log.setLevel(Level.WARNING);
+        log.setFilter(line -> !lines.add(line.getMessage()));
+        try (AnnotationConfigApplicationContext application = new AnnotationConfigApplicationContext()) {
+            Map<String, Object> properties = Map.of("crdt4j.spaces.enabled", "true", "crdt4j.spaces.schema", schema);
+            application.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
+            application.registerBean(JdbcStore.class, () -> store);
+            application.register(CrdtAutoConfiguration.class);
+            application.refresh();
+        } finally {
+            log.setFilter(null);
+            log.setLevel(null);
+        }
+        return lines.stream()
+                .filter(line -> line.contains("crdt4j.spaces.schema"))
+                .count();
     }
 }

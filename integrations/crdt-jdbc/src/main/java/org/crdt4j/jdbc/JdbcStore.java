@@ -125,6 +125,12 @@ public final class JdbcStore implements Store {
         return this;
     }
 
+    /** {@return the schema in which this store has found its tables, unless it was named or the store has not been used} */
+    @InternalApi
+    public Optional<String> schemaFromSearchPath() {
+        return schema == null && dialect.get() instanceof Postgres postgres ? postgres.schemaInUse() : Optional.empty();
+    }
+
     /** Waits for the writes that have begun, if this store is in some file of SQLite. */
     void awaitWriters(String file) {
         if (dialect.get() instanceof Sqlite sqlite) {

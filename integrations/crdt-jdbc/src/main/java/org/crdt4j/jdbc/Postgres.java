@@ -115,6 +115,11 @@ final class Postgres implements Dialect {
         notifier = new Notifier(connections);
     }
 
+    Optional<String> schemaInUse() {
+        return Optional.ofNullable(connections.place())
+                .map(place -> place.names().schema());
+    }
+
     @Override
     public Database database() {
         return Database.POSTGRESQL;

@@ -3,10 +3,8 @@ package org.crdt4j.spring;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Replica;
@@ -67,14 +65,8 @@ class CacheConfiguration {
             dependOn(beans, Spaces.class);
         }
         CrdtProperties.Cache settings = properties.cache();
-        Map<String, Long> sizes =
-                WrittenKeys.of(environment, "crdt4j.cache.maximum-size-of", Long.class, settings.maximumSizeOf());
-        Map<String, Duration> lifetimes =
-                WrittenKeys.of(environment, "crdt4j.cache.time-to-live-of", Duration.class, settings.timeToLiveOf());
         ReplicatedCacheManager manager = new ReplicatedCacheManager(
-                carriers,
-                name -> sizes.getOrDefault(name, settings.maximumSize()),
-                name -> lifetimes.getOrDefault(name, settings.timeToLive()));
+                carriers, settings.sizesIn(environment), settings.timesIn(environment), settings.nonTransactional());
         Binder.get(environment)
                 .bind("spring.cache.cache-names", Bindable.listOf(String.class))
                 .ifBound(names -> names.forEach(manager::getCache));

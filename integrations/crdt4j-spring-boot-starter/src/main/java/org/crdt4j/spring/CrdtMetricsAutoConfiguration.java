@@ -35,6 +35,16 @@ class CrdtMetricsAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnBean(StorePool.class)
+    MeterBinder crdt4jStorePoolMetrics(StorePool pool) {
+        return registry -> {
+            if (pool.isCopy()) {
+                StorePoolMeters.bind(pool, registry);
+            }
+        };
+    }
+
+    @Bean
     @ConditionalOnBean(SpaceEndpoint.class)
     MeterBinder crdt4jClientsMetrics(List<SpaceEndpoint> endpoints) {
         return new EndpointMeters(endpoints);

@@ -5,6 +5,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.crdt4j.net.storage.Durability;
 import org.crdt4j.net.transport.PeerAddress;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,7 @@ record CrdtProperties(
         @DefaultValue Editors editors) {
 
     Map<String, Duration> timeToLiveIn(Environment environment) {
-        return WrittenKeys.of(environment, "crdt4j.time-to-live", Duration.class, timeToLive);
+        return new TimesToLive(environment, timeToLive).byPrefix();
     }
 
     String nameIn(Environment environment) {
@@ -116,6 +119,8 @@ record CrdtProperties(
      * @param createSchema Whether to create the tables if they are missing.
      * @param schema The schema of PostgreSQL for the tables of spaces and followers. By default they are found in the search path.
      * @param poolSize Largest number of connections in the store's own copy of the HikariCP pool. With 0 the store uses the DataSource itself.
+     * @param unwrapDataSource Whether to copy the HikariCP pool inside a wrapped DataSource. The store then bypasses the wrapper, so that must
+     *     not choose a database, a schema or a role.
      * @param memory Heap for the loaded spaces. By default a quarter of the maximum.
      * @param unloadAfter Time without use after which a space is unloaded.
      * @param lease How long the instance keeps its identity without reaching the database. Choose more than a failover takes.
@@ -134,6 +139,7 @@ record CrdtProperties(
             @DefaultValue("true") boolean createSchema,
             @Nullable String schema,
             @DefaultValue("4") int poolSize,
+            @DefaultValue("false") boolean unwrapDataSource,
             @Nullable DataSize memory,
             @DefaultValue("5m") Duration unloadAfter,
             @DefaultValue("30s") Duration lease,
@@ -184,21 +190,45 @@ record CrdtProperties(
      * @param timeToLive How long an entry is kept. It is never stale for longer, even at an instance that is cut off.
      * @param maximumSizeOf Largest number of entries, by the name of a cache.
      * @param timeToLiveOf How long an entry is kept, by the name of a cache.
+     * @param nonTransactional Names of the caches whose values do not come from the database. They share each value at once, also in a transaction.
      */
     record Cache(
             @DefaultValue("false") boolean enabled,
             @DefaultValue("10000") long maximumSize,
             @DefaultValue("10m") Duration timeToLive,
             @DefaultValue Map<String, Long> maximumSizeOf,
-            @DefaultValue Map<String, Duration> timeToLiveOf) {
+            @DefaultValue Map<String, Duration> timeToLiveOf,
+            @DefaultValue List<String> nonTransactional) {
 
         /* Caches are created on first use, which is too late for a refusal. */
         Cache {
-            if (maximumSize < 0
-                    || timeToLive.isNegative()
-                    || maximumSizeOf.values().stream().anyMatch(size -> size < 0)
-                    || timeToLiveOf.values().stream().anyMatch(Duration::isNegative)) {
-                throw new IllegalArgumentException("the size and the time to live of a cache must not be negative");
+            checkSize(maximumSize);
+            checkTime(timeToLive);
+            maximumSizeOf.values().forEach(Cache::checkSize);
+            timeToLiveOf.values().forEach(Cache::checkTime);
+        }
+
+        ToLongFunction<String> sizesIn(Environment environment) {
+            Function<String, Optional<Long>> sizes = WrittenKeys.byName(
+                    environment, "crdt4j.cache.maximum-size-of", Long.class, maximumSizeOf, Cache::checkSize);
+            return name -> sizes.apply(name).orElse(maximumSize);
+        }
+
+        Function<String, Duration> timesIn(Environment environment) {
+            return WrittenKeys.byName(
+                            environment, "crdt4j.cache.time-to-live-of", Duration.class, timeToLiveOf, Cache::checkTime)
+                    .andThen(time -> time.orElse(timeToLive));
+        }
+
+        private static void checkSize(long size) {
+            if (size < 0) {
+                throw new IllegalArgumentException("the size of a cache must not be negative");
+            }
+        }
+
+        private static void checkTime(Duration time) {
+            if (time.isNegative()) {
+                throw new IllegalArgumentException("the time to live of a cache must not be negative");
             }
         }
     }

@@ -26,6 +26,18 @@ final class HikariCopy extends HikariDataSource {
         setMaximumPoolSize(size);
         setMinimumIdle(1);
         setLeakDetectionThreshold(0); // the store keeps one connection to listen
+        if (size == 1 || (getMaxLifetime() > 0 && getIdleTimeout() + 1_000 > getMaxLifetime())) {
+            setIdleTimeout(0); // it would have no effect, and HikariCP would warn of that
+        }
+    }
+
+    /** Returns the pool inside a wrapper, or null if the wrapper shows none. */
+    static @Nullable DataSource poolInside(DataSource wrapper) {
+        try {
+            return wrapper.unwrap(HikariDataSource.class);
+        } catch (SQLException | RuntimeException none) {
+            return null;
+        }
     }
 
     /** Returns a copy that has connected once. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,8 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.spaces.Spaces;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -42,10 +46,12 @@ final class SettingsCheck {
         }
     }
 
+    private final Environment environment;
     private final List<Written> written = new ArrayList<>();
     private final Set<String> warnings = new TreeSet<>();
 
     private SettingsCheck(Environment environment) {
+        this.environment = environment;
         for (EnumerablePropertySource<?> source : WrittenKeys.sourcesOf(environment)) {
             for (String text : source.getPropertyNames()) {
                 Written name =
@@ -60,12 +66,11 @@ final class SettingsCheck {
     static Set<String> warnings(Environment environment, ListableBeanFactory beans) {
         SettingsCheck check = new SettingsCheck(environment);
         check.warn(
-                name -> name.isBelow("crdt4j") && !isKnown(name, "crdt4j", CrdtProperties.class),
-                "is unknown and has no effect; check its spelling");
-        check.warn(
-                name -> name.isVariable && name.isBelow("crdt4j.time-to-live") && name.text.matches("\\w+"),
-                "has a prefix without a slash, so it deletes all objects whose names begin with these letters;"
-                        + " for a prefix such as cart/, use a file or SPRING_APPLICATION_JSON");
+                name -> name.isBelow("crdt4j")
+                        && !isKnown(name, "crdt4j", CrdtProperties.class)
+                        && !check.isOfKubernetes(name),
+                "is unknown to the starter; check its spelling");
+        check.checkTimesToLive(beans);
         if (has(beans, CacheConfiguration.class)) {
             check.warn(
                     name -> name.isBelow("spring.cache")
@@ -92,8 +97,33 @@ final class SettingsCheck {
         return check.warnings;
     }
 
+    private void checkTimesToLive(ListableBeanFactory beans) {
+        Map<String, Duration> bound = Binder.get(environment)
+                .bind("crdt4j.time-to-live", Bindable.mapOf(String.class, Duration.class))
+                .orElseGet(Map::of);
+        TimesToLive times = new TimesToLive(environment, bound);
+        warnings.addAll(times.warnings());
+        if (!times.byPrefix().isEmpty()
+                && beans.containsBeanDefinition("crdt4jReplica")
+                && !has(beans, GossipNode.class)
+                && !has(beans, Spaces.class)) {
+            warnings.add("the property crdt4j.time-to-live deletes nothing without a node, unless the application calls"
+                    + " replica.expire(); if it does, set the times in a ReplicaCustomizer instead");
+        }
+    }
+
+    /* Kubernetes gives each pod variables that begin with the name of a service, such as crdt4j-nodes. */
+    private boolean isOfKubernetes(Written name) {
+        return name.isVariable
+                && environment.containsProperty(
+                        name.text.replaceFirst("_(SERVICE_HOST|(SERVICE_)?PORT(_.*)?)$", "") + "_SERVICE_HOST");
+    }
+
     private void warn(Predicate<Written> concerned, String problem) {
-        written.stream().filter(concerned).forEach(name -> warnings.add("the property " + name.text + " " + problem));
+        written.stream()
+                .filter(concerned)
+                .filter(name -> !WrittenKeys.isInPlaceholder(environment, name.text))
+                .forEach(name -> warnings.add("the property " + name.text + " " + problem));
     }
 
     private static boolean isKnown(Written name, String property, Class<?> type) {

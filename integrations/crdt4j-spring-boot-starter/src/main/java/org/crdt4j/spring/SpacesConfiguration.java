@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import javax.sql.DataSource;
 import org.crdt4j.codec.Codec;
@@ -23,11 +24,14 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean(Spaces.class)
 class SpacesConfiguration {
 
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.spring");
+
     @Bean
     @ConditionalOnMissingBean(Store.class)
     @DependsOnDatabaseInitialization
     StorePool crdt4jStorePool(DataSource dataSource, CrdtProperties properties) {
-        return StorePool.beside(dataSource, properties.spaces().poolSize());
+        return StorePool.beside(
+                dataSource, properties.spaces().poolSize(), properties.spaces().unwrapDataSource());
     }
 
     @Bean
@@ -82,8 +86,23 @@ class SpacesConfiguration {
         }
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         Spaces spaces = builder.open();
-        spaces.undeclaredChanges()
-                .forEach(change -> System.getLogger("org.crdt4j.spring").log(Level.WARNING, change));
+        spaces.undeclaredChanges().forEach(change -> LOGGER.log(Level.WARNING, change));
+        if (settings.schema() != null && store instanceof JdbcStore jdbc) {
+            warnOfOtherSchema(jdbc, settings.schema());
+        }
         return spaces;
+    }
+
+    /* Either schema may have the data, so the warning does not choose. */
+    private static void warnOfOtherSchema(JdbcStore store, String ofProperty) {
+        store.schemaFromSearchPath()
+                .filter(found -> !found.equals(ofProperty))
+                .ifPresent(found -> LOGGER.log(
+                        Level.WARNING,
+                        "the property crdt4j.spaces.schema does not apply to the Store bean of the application, which uses the"
+                                + " schema {0} and does not see spaces in {1}; call inSchema on that store with the schema"
+                                + " that has your data",
+                        found,
+                        ofProperty));
     }
 }

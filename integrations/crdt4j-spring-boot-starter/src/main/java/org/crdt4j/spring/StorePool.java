@@ -3,10 +3,15 @@ package org.crdt4j.spring;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.util.ClassUtils;
 
@@ -31,34 +36,85 @@ final class StorePool implements AutoCloseable {
             "org.postgresql.ds.common.BaseDataSource",
             "org.sqlite.SQLiteDataSource");
 
-    private final DataSource source;
-    private final Runnable closing;
+    private static final String OWN_STORE =
+            "Declare a Store bean, JdbcStore.of(pool), with a small pool for the same database, schema and user. If you"
+                    + " have set crdt4j.spaces.schema, call inSchema with that name on the store, before createSchema()";
+    private static final String UNWRAP =
+            "Set crdt4j.spaces.unwrap-data-source=true if the wrapper only observes, as for tracing. A wrapper that"
+                    + " chooses a database, a schema or a role must not be bypassed: " + OWN_STORE;
 
-    private StorePool(DataSource source, Runnable closing) {
+    private final DataSource source;
+    private final boolean isCopy;
+
+    private StorePool(DataSource source, boolean isCopy) {
         this.source = source;
-        this.closing = closing;
+        this.isCopy = isCopy;
     }
 
-    /** Returns a copy of the application's pool where one can be made, and otherwise that pool. */
-    static StorePool beside(DataSource application, int size) {
+    /**
+     * Returns a copy of the application's pool where one can be made, and otherwise that pool.
+     *
+     * @param unwraps whether the copy may bypass an unknown wrapper
+     */
+    static StorePool beside(DataSource application, int size, boolean unwraps) {
         DataSource target = application;
         while (NEUTRAL_WRAPPERS.contains(kindOf(target))) {
             target = Objects.requireNonNull(((DelegatingDataSource) target).getTargetDataSource());
         }
         if (size == 0 || WITHOUT_POOL.contains(kindOf(target))) {
-            return new StorePool(application, () -> {});
-        } else if (!kindOf(target).equals(HIKARI)) {
+            return new StorePool(application, false);
+        }
+        boolean isWrapped = !kindOf(target).equals(HIKARI);
+        DataSource pool = isWrapped ? poolInside(target) : target;
+        if (pool == null) {
             return shared(
                     application,
-                    "a pool cannot be derived from " + target.getClass().getName());
-        } else if (HikariCopy.needsSqliteForItself(target)) {
-            return shared(application, "its SQLite database is in memory or limited to one connection");
+                    "a pool cannot be derived from " + target.getClass().getName(),
+                    OWN_STORE);
+        } else if (HikariCopy.needsSqliteForItself(pool)) {
+            return shared(
+                    application,
+                    "its SQLite database is in memory or limited to one connection",
+                    "Use a file and a larger pool");
+        } else if (isWrapped && !unwraps) {
+            return shared(
+                    application, "its pool is wrapped by " + target.getClass().getName(), UNWRAP);
         }
         try {
-            HikariCopy copy = HikariCopy.open(target, size);
-            return new StorePool(copy, copy::close);
+            StorePool copy = new StorePool(HikariCopy.open(pool, size), true);
+            if (!isWrapped || isSamePlace(target, copy.source)) {
+                return copy;
+            }
+            copy.close();
+            return shared(
+                    application,
+                    "a copy of its pool was not found to have the same database, schema and user",
+                    OWN_STORE);
         } catch (SQLException | RuntimeException failure) {
-            return shared(application, "a second pool cannot connect (" + failure.getMessage() + ")");
+            return shared(
+                    application,
+                    "a second pool cannot connect (" + failure.getMessage() + ")",
+                    "Allow more connections to the database");
+        }
+    }
+
+    private static @Nullable DataSource poolInside(DataSource wrapper) {
+        return ClassUtils.isPresent(HIKARI, StorePool.class.getClassLoader()) ? HikariCopy.poolInside(wrapper) : null;
+    }
+
+    /* A store in another place would create new tables, and all spaces would look empty. */
+    private static boolean isSamePlace(DataSource wrapper, DataSource copy) {
+        try {
+            return placeOf(wrapper).equals(placeOf(copy));
+        } catch (SQLException | RuntimeException unknown) {
+            return false;
+        }
+    }
+
+    private static List<@Nullable String> placeOf(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            DatabaseMetaData database = connection.getMetaData();
+            return Arrays.asList(database.getURL(), database.getUserName(), connection.getSchema());
         }
     }
 
@@ -69,14 +125,19 @@ final class StorePool implements AutoCloseable {
                 .getName();
     }
 
-    private static StorePool shared(DataSource application, String reason) {
+    private static StorePool shared(DataSource application, String reason, String remedy) {
         LOGGER.log(
                 Level.WARNING,
                 "the spaces share the DataSource of the application, because {0}. Requests that hold all its connections"
-                        + " stall when they wait for a space. Declare a Store bean, JdbcStore.of(pool).createSchema(), with a small"
-                        + " pool of its own. If no request holds a connection while it uses a space, set crdt4j.spaces.pool-size=0",
-                reason);
-        return new StorePool(application, () -> {});
+                        + " stall when they wait for a space. {1}. If no request holds a connection while it uses a"
+                        + " space, set crdt4j.spaces.pool-size=0",
+                reason,
+                remedy);
+        return new StorePool(application, false);
+    }
+
+    boolean isCopy() {
+        return isCopy;
     }
 
     DataSource source() {
@@ -85,6 +146,8 @@ final class StorePool implements AutoCloseable {
 
     @Override
     public void close() {
-        closing.run();
+        if (isCopy) {
+            ((HikariCopy) source).close();
+        }
     }
 }

@@ -4,12 +4,15 @@ package org.crdt4j.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -98,6 +101,125 @@ final class SettingsTest {
         assertFalse(warnings.toString().contains("hidden"));
     }
 
+    private static CrdtProperties propertiesOf(Environment environment) {
+        return Binder.get(environment).bindOrCreate("crdt4j", CrdtProperties.class);
+    }
+
+    /** Each of the expected texts is part of one warning, and there are no others. */
+    private static void assertDays(Environment environment, Map<String, Integer> expected, String... texts) {
+        Map<String, Integer> days = new HashMap<>();
+        propertiesOf(environment)
+                .timeToLiveIn(environment)
+                .forEach((prefix, time) -> days.put(prefix, (int) time.toDays()));
+        assertEquals(expected, days);
+        Set<String> warnings = SettingsCheck.warnings(environment, new DefaultListableBeanFactory());
+        assertEquals(texts.length, warnings.size(), warnings::toString);
+        for (String text : texts) {
+            assertTrue(warnings.toString().contains(text), warnings::toString);
+        }
+    }
+
+    @Test
+    void settingsThatCanMeanOnePrefix_getTheLongerTime() {
+        String both = "can mean the same prefix";
+        for (String key : List.of(".cart/", "[cart/]", ".[cart/]")) {
+            Map<String, Object> file = Map.of("crdt4j.time-to-live" + key, "2d");
+            assertDays(
+                    environment(Map.of("CRDT4J_TIMETOLIVE_CART", "30d"), file),
+                    Map.of("cart", 30, "cart/", 30),
+                    both,
+                    "slash");
+            assertDays(
+                    environment(Map.of("CRDT4J_TIMETOLIVE_CART", "1d"), file),
+                    Map.of("cart", 2, "cart/", 2),
+                    both,
+                    "slash");
+            assertDays(environment(Map.of("CRDT4J_TIME_TO_LIVE_CART", "30d"), file), Map.of("cart/", 30), both);
+            assertDays(environment(Map.of("CRDT4J_TIMETOLIVE_CART", ""), file), Map.of(), both);
+        }
+        Map<String, Object> file = Map.of("crdt4j.time-to-live.my/cart/", "2d");
+        assertDays(environment(Map.of("CRDT4J_TIMETOLIVE_MY_CART", "30d"), file), Map.of("my/cart/", 30), both);
+        for (String key : List.of("mycart", "my/cart")) {
+            assertDays(
+                    environment(Map.of("crdt4j.time-to-live." + key, "30d"), file),
+                    Map.of(key, 30, "my/cart/", 30),
+                    both);
+        }
+    }
+
+    @Test
+    void settingsWithOneMeaning_keepTheirTimesWithoutAWarning() {
+        for (String variable : List.of("CRDT4J_TIMETOLIVE_CART", "CRDT4J_TIME_TO_LIVE_CART")) {
+            assertDays(
+                    environment(Map.of(variable, "1d"), Map.of("crdt4j.time-to-live.cart", "9d")), Map.of("cart", 1));
+        }
+        assertDays(
+                environment(Map.of(), Map.of("crdt4j.time-to-live[cart]", "9d", "crdt4j.time-to-live[cart/]", "1d")),
+                Map.of("cart", 9, "cart/", 1));
+        assertDays(environment(Map.of(), Map.of("crdt4j.time-to-live.cart/", "${DAYS:}")), Map.of());
+        assertDays(
+                environment(Map.of("crdt4j.time-to-live.cart/", ""), Map.of("crdt4j.time-to-live.cart/", "1d")),
+                Map.of());
+    }
+
+    @Test
+    void timesThatDeleteNothing_getAWarning() {
+        assertDays(environment(Map.of("CRDT4J_TIME_TO_LIVE_CART", "1d"), Map.of()), Map.of(), "has no effect");
+        assertDays(
+                environment(Map.of(), Map.of("crdt4j.time-to-live.cart/*", "1d")), Map.of("cart/*", 1), "no pattern");
+        try (Warnings log = new Warnings()) {
+            Application.start(
+                            StarterTest.Nothing.class,
+                            Warnings.ON,
+                            "crdt4j.node.enabled=false",
+                            "crdt4j.time-to-live.cart/=1d")
+                    .close();
+            log.assertCount(1, "deletes nothing without a node");
+        }
+    }
+
+    @Test
+    void variablesOfPlaceholdersAndOfKubernetes_getNoWarning() {
+        assertDays(
+                environment(
+                        Map.of("CRDT4J_KEY", "k", "CRDT4J_SPACES_URL", "u", "CRDT4J_TIME_TO_LIVE_ALL", "3d"),
+                        Map.of(
+                                "crdt4j.node.secrets",
+                                "${KEY:${CRDT4J_KEY}}",
+                                "spring.datasource.url",
+                                "${crdt4j.spaces.url:}",
+                                "crdt4j.time-to-live[cart/]",
+                                "${CRDT4J_TIME_TO_LIVE_ALL}")),
+                Map.of("cart/", 3));
+        Map<String, Object> variables = new HashMap<>();
+        for (String name : List.of("SERVICE_HOST", "SERVICE_PORT_GOSSIP", "PORT", "PORT_7400_TCP", "NODE_PORT")) {
+            variables.put("CRDT4J_" + name, "1");
+        }
+        assertDays(environment(variables, Map.of()), Map.of(), "CRDT4J_NODE_PORT is unknown");
+    }
+
+    @Test
+    void variable_appliesToTheCacheWithItsLetters() {
+        Environment environment = environment(
+                Map.of(
+                        "CRDT4J_CACHE_MAXIMUM_SIZE_OF_PRICES",
+                        "1",
+                        "CRDT4J_CACHE_MAXIMUMSIZEOF_USERPROFILES",
+                        "2",
+                        "CRDT4J_CACHE_MAXIMUMSIZEOF_SHOP_RATES",
+                        "3"),
+                Map.of("crdt4j.cache.maximum-size-of.shop:rates", "9", "crdt4j.cache.time-to-live-of.shop:rates", ""));
+        CrdtProperties.Cache settings = propertiesOf(environment).cache();
+        assertEquals(
+                List.of(1L, 2L, 3L, 10_000L),
+                Stream.of("prices", "userProfiles", "shop:rates", "stock")
+                        .map(settings.sizesIn(environment)::applyAsLong)
+                        .toList());
+        assertEquals(settings.timeToLive(), settings.timesIn(environment).apply("shop:rates"));
+        Environment negative = environment(Map.of("CRDT4J_CACHE_TIME_TO_LIVE_OF_PRICES", "-1s"), Map.of());
+        assertThrows(IllegalArgumentException.class, () -> settings.timesIn(negative));
+    }
+
     @Test
     void application_startsAndWarns() {
         try (Warnings log = new Warnings();
@@ -119,6 +241,8 @@ final class SettingsTest {
             Cache rates = caches.getCache("shop:rates");
             rates.put(SimpleKey.EMPTY, 1);
             assertNull(rates.get(SimpleKey.EMPTY));
+            rates.get(Locale.UK, () -> 1);
+            rates.clear();
             log.assertCount(0, "cannot be grouped");
             rates.put(new SimpleKey(1, Locale.UK), 1);
             rates.put(Locale.US, 1);

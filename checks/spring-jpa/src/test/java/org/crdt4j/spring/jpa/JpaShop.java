@@ -3,6 +3,7 @@ package org.crdt4j.spring.jpa;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.spaces.Spaces;
@@ -23,6 +24,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class JpaShop {
 
+    /** What the next request to {@code /run} does. */
+    final AtomicReference<Runnable> work = new AtomicReference<>();
+
     private final Products products;
     private final Catalog catalog;
     private final Carts carts;
@@ -38,6 +42,11 @@ class JpaShop {
         Product product = products.findById(order.item()).orElseThrow();
         catalog.price(product.name);
         return carts.add(() -> user, order);
+    }
+
+    @PostMapping("/run")
+    void run() {
+        work.get().run();
     }
 
     @GetMapping("/price/{item}")

@@ -2,8 +2,10 @@
 package org.crdt4j.spring.jpa;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import jakarta.persistence.EntityManager;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -11,18 +13,22 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spring.snippets.Order;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -35,6 +41,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Two instances of the shop on one PostgreSQL. It runs on Spring Boot 4, and in checks/spring-boot-3 on 3.5. */
@@ -77,6 +85,7 @@ final class JpaShopTest {
                 "--spring.datasource.url=" + database,
                 "--crdt4j.values.100=" + Order.class.getName(),
                 "--crdt4j.spaces.enabled=true",
+                "--crdt4j.cache.non-transactional=tokens",
                 "--crdt4j.cache.enabled=true");
     }
 
@@ -158,6 +167,80 @@ final class JpaShopTest {
 
         assertEquals("milk 2", send(first, "POST", "/labels/milk?readFirst=true", ""));
         assertEquals("milk 3", catalog.label("milk"));
+    }
+
+    private static void inRequest(Runnable work) {
+        first.getBean(JpaShop.class).work.set(work);
+        send(first, "POST", "/run", "");
+    }
+
+    private static void inAnotherThread(Runnable work) {
+        CompletableFuture.runAsync(work, task -> new Thread(task).start()).join();
+    }
+
+    private static Cache cache(String name) {
+        return first.getBean(CacheManager.class).getCache(name);
+    }
+
+    @Test
+    void requestWithOldEntities_keepsItsLoadsAcrossTransactions_butNotThoseOfOldSnapshotsOrRollbacks() {
+        Cache cache = cache("import");
+        TransactionTemplate transactions = first.getBean(TransactionTemplate.class);
+        AtomicInteger loads = new AtomicInteger();
+        IntSupplier row = () -> transactions.execute(status -> cache.get("tax", loads::incrementAndGet));
+        inRequest(() -> {
+            first.getBean(Products.class).findAll();
+            inAnotherThread(cache::clear);
+            assertEquals(List.of(1, 1), List.of(row.getAsInt(), row.getAsInt()));
+            transactions.executeWithoutResult(status -> {
+                inAnotherThread(cache::clear);
+                assertEquals(2, row.getAsInt());
+            });
+            assertEquals(List.of(3, 3), List.of(row.getAsInt(), row.getAsInt()));
+            inAnotherThread(() -> assertNull(cache.get("tax")));
+            transactions.executeWithoutResult(status -> status.setRollbackOnly());
+            assertEquals(4, row.getAsInt());
+        });
+        assertEquals(4, row.getAsInt());
+    }
+
+    @Test
+    void requestWithoutEntities_sharesItsLoadsAfterAnEviction_unlessItsConnectionMayHaveASnapshot() {
+        Cache cache = cache("quotes");
+        inRequest(() -> {
+            inAnotherThread(cache::clear);
+            cache.get("new", () -> 1);
+            Session session = first.getBean(EntityManager.class).unwrap(Session.class);
+            session.doWork(connection -> connection.setAutoCommit(false));
+            inAnotherThread(() -> cache.evict("old"));
+            cache.get("old", () -> 1);
+        });
+        assertEquals(1, cache.get("new", Integer.class));
+        assertNull(cache.get("old"));
+    }
+
+    @Test
+    void requestWithOldEntities_sharesOnlyFromANewPersistenceContextOrInANonTransactionalCache() {
+        Cache cache = cache("stock");
+        TransactionTemplate separate = new TransactionTemplate(first.getBean(PlatformTransactionManager.class));
+        separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        inRequest(() -> {
+            first.getBean(Products.class).findAll();
+            inAnotherThread(cache::clear);
+            inAnotherThread(cache("tokens")::clear);
+            separate.executeWithoutResult(outer -> separate.executeWithoutResult(inner -> cache.get("new", () -> 1)));
+            cache.get("old", () -> 1);
+            cache("tokens").get("bank", () -> 1);
+        });
+        assertEquals(1, cache.get("new", Integer.class));
+        assertNull(cache.get("old"));
+        assertEquals(1, cache("tokens").get("bank", Integer.class));
+    }
+
+    @Test
+    void actuator_hasTheMetersOfBothPools() {
+        String meter = send(first, "GET", "/actuator/metrics/hikaricp.connections.max", "");
+        assertTrue(meter.contains("-crdt4j") && meter.contains("\"value\":14.0"), meter);
     }
 
     @Test

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The age of the data that one web request may see, and the values that it has loaded but may not share. Thread-safe. */
 final class CacheRequest {
-    private final Map<Entries, Map<Object, Entries.Entry>> loaded = new HashMap<>();
+    private final Map<Entries, UnsharedEntries> loaded = new HashMap<>();
     private volatile long snapshot;
 
     CacheRequest(long snapshot) {
@@ -25,14 +25,16 @@ final class CacheRequest {
         snapshot = Ticks.now();
     }
 
+    synchronized void discardValues() {
+        loaded.clear();
+    }
+
     synchronized Entries.@Nullable Entry find(Entries cache, Object key) {
-        return loaded.getOrDefault(cache, Map.of()).get(key);
+        UnsharedEntries values = loaded.get(cache);
+        return values == null ? null : values.get(key);
     }
 
     synchronized void keep(Entries cache, Object key, Entries.Entry entry) {
-        Map<Object, Entries.Entry> values = loaded.computeIfAbsent(cache, absent -> new HashMap<>());
-        if (values.size() < cache.maximumSize || values.containsKey(key)) {
-            values.put(key, entry);
-        }
+        loaded.computeIfAbsent(cache, UnsharedEntries::new).put(key, entry);
     }
 }

@@ -15,9 +15,13 @@ final class CacheTransaction {
 
     /** The part of one cache. */
     private static final class Part {
-        final Map<Object, Entries.Entry> loaded = new HashMap<>();
+        final UnsharedEntries loaded;
         final Set<Object> evicted = new HashSet<>();
         boolean isCleared;
+
+        Part(Entries cache) {
+            loaded = new UnsharedEntries(cache);
+        }
     }
 
     private enum State {
@@ -29,12 +33,18 @@ final class CacheTransaction {
     /** See {@link Caller#snapshot}. */
     final long snapshot;
 
+    /** The request whose persistence context the transaction may use. That context can be older than the transaction. */
+    final @Nullable CacheRequest request;
+
+    private final long began;
     private final boolean isReadOnly;
     private final Map<Entries, Part> parts = new HashMap<>();
     private volatile boolean hasEvicted;
     private volatile State state = State.OPEN;
 
-    CacheTransaction(long snapshot, boolean isReadOnly) {
+    CacheTransaction(long began, long snapshot, boolean isReadOnly, @Nullable CacheRequest request) {
+        this.began = began;
+        this.request = request;
         this.snapshot = snapshot;
         this.isReadOnly = isReadOnly;
     }
@@ -65,10 +75,7 @@ final class CacheTransaction {
 
     synchronized void keep(Entries cache, Object key, Entries.Entry entry) {
         if (isOpen()) {
-            Map<Object, Entries.Entry> loaded = partOf(cache).loaded;
-            if (loaded.size() < cache.maximumSize || loaded.containsKey(key)) {
-                loaded.put(key, entry);
-            }
+            partOf(cache).loaded.put(key, entry);
         }
     }
 
@@ -87,7 +94,7 @@ final class CacheTransaction {
     }
 
     private Part partOf(Entries cache) {
-        return parts.computeIfAbsent(cache, absent -> new Part());
+        return parts.computeIfAbsent(cache, Part::new);
     }
 
     synchronized void discardValues() {
@@ -107,7 +114,16 @@ final class CacheTransaction {
         ended.forEach((cache, part) -> groups.put(cache, part.isCleared ? cache.dropAll() : cache.drop(part.evicted)));
         groups.forEach(Entries::invalidateElsewhere);
         if (isCommitted) {
-            ended.forEach((cache, part) -> part.loaded.forEach((key, entry) -> cache.share(key, entry.from(snapshot))));
+            ended.forEach((cache, part) -> part.loaded.forEach((key, entry) -> publish(cache, key, entry)));
+        } else if (request != null) {
+            request.discardValues(); // Spring empties the persistence context, so that a retry reads again
+        }
+    }
+
+    /* The request keeps its entities but not the snapshot of this transaction, so an eviction since the begin makes it load again. */
+    private void publish(Entries cache, Object key, Entries.Entry entry) {
+        if (!cache.share(key, entry.from(snapshot)) && request != null) {
+            request.keep(cache, key, entry.from(began));
         }
     }
 }

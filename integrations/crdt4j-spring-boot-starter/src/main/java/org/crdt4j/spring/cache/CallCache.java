@@ -22,9 +22,9 @@ final class CallCache extends LocalCache {
     @Override
     public void put(Object key, @Nullable Object value) {
         if (isLoad) {
-            entries.fill(key, value, caller);
+            entries.fill(key, value, callerForValues());
         } else {
-            entries.put(key, value, caller.began(), caller);
+            entries.put(key, value, caller.began(), callerForValues());
         }
     }
 }

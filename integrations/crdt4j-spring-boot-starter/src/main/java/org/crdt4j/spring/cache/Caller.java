@@ -11,7 +11,7 @@ import org.springframework.util.ClassUtils;
  * @param snapshot the earliest time at which the caller may have read the data that it sees. A transaction and a persistence context
  *     answer with what they have read earlier
  * @param transaction that of the caller, if it has one
- * @param request that of the caller, if it has a persistence context but no transaction
+ * @param request that of the caller, if it may use the persistence context of that request
  */
 record Caller(
         long began,
@@ -30,8 +30,13 @@ record Caller(
     /** Lets a request that has loaded no entity fill the cache after its own eviction, as it does to warm the cache up. */
     void afterEviction() {
         if (request != null) {
-            SpringTransactions.restartIfWithoutData(request);
+            SpringTransactions.restartIfWithoutData();
         }
+    }
+
+    /** Returns the same call as if it had neither a transaction nor a persistence context. */
+    Caller withoutDatabase() {
+        return new Caller(began, began, null, null);
     }
 
     boolean maySeeUncommittedData() {

@@ -20,7 +20,7 @@ final class DirectCache extends LocalCache {
 
     @Override
     public @Nullable ValueWrapper get(Object key) {
-        Caller caller = caller();
+        Caller caller = callerForValues();
         ValueWrapper found = entries.find(key, caller);
         if (found == null) {
             long[] miss = entries.lastMiss.get();
@@ -33,7 +33,7 @@ final class DirectCache extends LocalCache {
     @Override
     public void put(Object key, @Nullable Object value) {
         long[] miss = entries.lastMiss.get();
-        Caller caller = caller();
+        Caller caller = callerForValues();
         long since = caller.began();
         if (miss[0] == entries.groupOf(key)) {
             since = miss[1];

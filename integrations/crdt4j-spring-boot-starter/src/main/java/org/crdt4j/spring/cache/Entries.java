@@ -42,6 +42,7 @@ final class Entries {
 
     final String name;
     final long maximumSize;
+    final boolean isTransactional;
     final com.github.benmanes.caffeine.cache.Cache<Object, Entry> values;
     final LongAdder hits = new LongAdder();
     final LongAdder misses = new LongAdder();
@@ -62,10 +63,11 @@ final class Entries {
     /* not in Caffeine, where a load would hold up evictions */
     private final ConcurrentMap<Object, Load> loads = new ConcurrentHashMap<>();
 
-    Entries(String name, OtherInstances others, long maximumSize, Duration lifetime) {
+    Entries(String name, OtherInstances others, long maximumSize, Duration lifetime, boolean isTransactional) {
         this.name = name;
         this.others = others;
         this.maximumSize = maximumSize;
+        this.isTransactional = isTransactional;
         invalidations = others.invalidationsOf(name);
         lifetimeNanos = TimeUnit.NANOSECONDS.convert(lifetime);
         values = Caffeine.newBuilder()
@@ -76,6 +78,11 @@ final class Entries {
     }
 
     int groupOf(Object key) {
+        return KeyGroups.of(key, opaque -> {});
+    }
+
+    /* Keys that share a group do no harm to a cache that is only cleared as a whole. */
+    private int groupToInvalidate(Object key) {
         return KeyGroups.of(key, this::warnOfKeys);
     }
 
@@ -161,7 +168,7 @@ final class Entries {
             evict(key, caller);
             return;
         }
-        int group = groupOf(key);
+        int group = groupToInvalidate(key);
         synchronized (invalidations) {
             boolean isLatest = invalidations.isKeyValid(key, group, since);
             long time = invalidations.invalidateKey(key, group);
@@ -174,6 +181,31 @@ final class Entries {
         }
         invalidateElsewhere(Set.of(group));
         caller.afterEviction();
+    }
+
+    /** Returns the entry of a key, or else keeps a value for all callers at once. Spring demands that also in a transaction. */
+    @Nullable
+    Entry putIfAbsent(Object key, @Nullable Object value, Caller caller) {
+        Entry found = find(key, caller);
+        if (found != null) {
+            return found;
+        }
+        others.announce(name);
+        int group = groupOf(key);
+        Entry entry;
+        synchronized (invalidations) {
+            Entry winner = shared(key);
+            if (winner != null) {
+                return winner;
+            }
+            entry = new Entry(value, group, Ticks.now(), System.nanoTime());
+            values.put(key, entry);
+        }
+        puts.increment();
+        if (caller.transaction() != null && caller.transaction().bypasses(this, key)) {
+            caller.transaction().keep(this, key, entry);
+        }
+        return null;
     }
 
     void evict(Object key, Caller caller) {
@@ -200,7 +232,7 @@ final class Entries {
     Set<Integer> drop(Set<Object> keys) {
         Set<Integer> groups = new HashSet<>();
         for (Object key : keys) {
-            int group = groupOf(key);
+            int group = groupToInvalidate(key);
             groups.add(group);
             synchronized (invalidations) {
                 invalidations.invalidateKey(key, group);

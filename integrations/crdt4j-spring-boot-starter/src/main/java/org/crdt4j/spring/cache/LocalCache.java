@@ -19,6 +19,11 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
 
     abstract Caller caller();
 
+    /** Returns the caller of a read or a put. Evictions follow the transaction in every cache, since repeating one only costs a load. */
+    final Caller callerForValues() {
+        return entries.isTransactional ? caller() : caller().withoutDatabase();
+    }
+
     @Override
     public final String getName() {
         return entries.name;
@@ -31,7 +36,7 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
 
     @Override
     public @Nullable ValueWrapper get(Object key) {
-        return entries.find(key, caller());
+        return entries.find(key, callerForValues());
     }
 
     @Override
@@ -49,7 +54,7 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
     @Override
     @SuppressWarnings("unchecked")
     public final <T> @Nullable T get(Object key, Callable<T> loader) {
-        Caller caller = caller();
+        Caller caller = callerForValues();
         ValueWrapper found = entries.find(key, caller);
         if (found != null) {
             return (T) found.get();
@@ -81,7 +86,7 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
     @Override
     @SuppressWarnings("unchecked")
     public final <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-        Caller caller = caller();
+        Caller caller = callerForValues();
         ValueWrapper found = entries.find(key, caller);
         CompletableFuture<?> value =
                 found != null ? CompletableFuture.completedFuture(found.get()) : entries.load(key, loader, caller);
@@ -90,14 +95,7 @@ abstract sealed class LocalCache implements Cache permits DirectCache, CallCache
 
     @Override
     public final @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-        synchronized (entries) {
-            Caller caller = caller();
-            ValueWrapper found = entries.find(key, caller);
-            if (found == null) {
-                entries.fill(key, value, caller);
-            }
-            return found;
-        }
+        return entries.putIfAbsent(key, value, callerForValues());
     }
 
     @Override

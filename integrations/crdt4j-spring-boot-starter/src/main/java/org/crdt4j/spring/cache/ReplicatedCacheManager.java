@@ -33,6 +33,7 @@ public final class ReplicatedCacheManager implements CacheManager {
     private final OtherInstances others;
     private final ToLongFunction<String> sizes;
     private final Function<String, Duration> lifetimes;
+    private final Set<String> nonTransactional;
 
     /**
      * Creates the manager.
@@ -43,15 +44,23 @@ public final class ReplicatedCacheManager implements CacheManager {
      */
     public ReplicatedCacheManager(
             ReplicaObjects objects, ToLongFunction<String> sizes, Function<String, Duration> lifetimes) {
-        this(List.of(objects), sizes, lifetimes);
+        this(List.of(objects), sizes, lifetimes, Set.of());
     }
 
-    /** Creates a manager that sends each invalidation through all of some replicas and spaces. */
+    /**
+     * Creates a manager that sends each invalidation through all of some replicas and spaces.
+     *
+     * @param nonTransactional the names of the caches that share each value at once, also in a transaction
+     */
     public ReplicatedCacheManager(
-            List<ReplicaObjects> carriers, ToLongFunction<String> sizes, Function<String, Duration> lifetimes) {
+            List<ReplicaObjects> carriers,
+            ToLongFunction<String> sizes,
+            Function<String, Duration> lifetimes,
+            Collection<String> nonTransactional) {
         others = new OtherInstances(carriers);
         this.sizes = sizes;
         this.lifetimes = lifetimes;
+        this.nonTransactional = Set.copyOf(nonTransactional);
     }
 
     @Override
@@ -104,7 +113,13 @@ public final class ReplicatedCacheManager implements CacheManager {
             return known;
         }
         Entries created = caches.computeIfAbsent(
-                name, absent -> new Entries(name, others, sizes.applyAsLong(name), lifetimes.apply(name)));
+                name,
+                absent -> new Entries(
+                        name,
+                        others,
+                        sizes.applyAsLong(name),
+                        lifetimes.apply(name),
+                        !nonTransactional.contains(name)));
         observers.forEach(observer -> observer.accept(created));
         return created;
     }

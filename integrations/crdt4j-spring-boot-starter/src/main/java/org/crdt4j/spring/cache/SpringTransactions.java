@@ -20,7 +20,7 @@ import org.springframework.util.ClassUtils;
  * transactions.
  *
  * <p>Spring binds each connection and persistence context to the thread that uses it. So they are no older than the last moment at which
- * that thread had none, or than its web request.
+ * that thread had none, or than its web request. A persistence context without data counts as new.
  */
 @InternalApi
 public final class SpringTransactions implements BeanPostProcessor, TransactionExecutionListener {
@@ -34,6 +34,11 @@ public final class SpringTransactions implements BeanPostProcessor, TransactionE
 
     private static final ThreadLocal<@Nullable Callbacks> CURRENT = new ThreadLocal<>();
 
+    /** When a transaction began, and whether its thread had no connection and no persistence context then. */
+    private record Begin(long time, boolean isUnbound) {}
+
+    private static final ThreadLocal<@Nullable Begin> BEGINNING = new ThreadLocal<>();
+
     /** Creates the bean that listens to the transaction managers. */
     public SpringTransactions() {}
 
@@ -41,6 +46,7 @@ public final class SpringTransactions implements BeanPostProcessor, TransactionE
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean instanceof ConfigurableTransactionManager manager && bean instanceof PlatformTransactionManager) {
             List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+            listeners.removeIf(SpringTransactions.class::isInstance); // Spring Boot adds the beans that are listeners
             listeners.add(this);
             manager.setTransactionExecutionListeners(listeners);
         }
@@ -49,49 +55,78 @@ public final class SpringTransactions implements BeanPostProcessor, TransactionE
 
     @Override
     public void beforeBegin(TransactionExecution transaction) {
-        if (isUnbound()) {
-            LAST_UNBOUND.get()[0] = Ticks.now();
+        Begin begin = new Begin(Ticks.now(), isUnbound());
+        BEGINNING.set(begin);
+        if (begin.isUnbound) {
+            LAST_UNBOUND.get()[0] = begin.time;
+        } else {
+            restartIfWithoutData();
         }
     }
 
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+        Begin begin = BEGINNING.get();
+        BEGINNING.remove();
         if (failure == null && !transaction.isNested() && TransactionSynchronizationManager.isSynchronizationActive()) {
-            TransactionSynchronizationManager.registerSynchronization(open(true));
+            TransactionSynchronizationManager.registerSynchronization(open(begin));
         }
     }
 
     static Caller callerAt(long now) {
         if (TransactionSynchronizationManager.isSynchronizationActive()) {
             Callbacks known = CURRENT.get();
-            Callbacks callbacks = known != null && known.transaction.isOpen() ? known : open(false);
+            Callbacks callbacks = known != null && known.transaction.isOpen() ? known : open(null);
             TransactionSynchronizationManager.registerSynchronization(callbacks); // Spring keeps them in a set
-            return new Caller(now, callbacks.transaction.snapshot, callbacks.transaction, null);
+            return new Caller(
+                    now, callbacks.transaction.snapshot, callbacks.transaction, callbacks.transaction.request);
         } else if (isUnbound()) {
             LAST_UNBOUND.get()[0] = now;
             return new Caller(now, now, null, null);
         }
         CacheRequest request = request();
+        restartIfWithoutData(request);
         return new Caller(now, boundSince(request), null, request);
     }
 
-    /* An asynchronous method evicts on another thread, which does not have the persistence context of the request. */
-    static void restartIfWithoutData(CacheRequest request) {
-        if (request.equals(request())
-                && !isUnbound()
-                && TransactionSynchronizationManager.getResourceMap().values().stream()
-                        .filter(SpringTransactions::holdsData)
-                        .allMatch(PersistenceContexts::isEmpty)) {
+    static void restartIfWithoutData() {
+        restartIfWithoutData(request());
+    }
+
+    /* An unbound thread says nothing about its request, whose persistence context may be suspended or on another thread. */
+    private static void restartIfWithoutData(@Nullable CacheRequest request) {
+        long now = Ticks.now();
+        if (boundSince(request) == now
+                || TransactionSynchronizationManager.isActualTransactionActive()
+                || isUnbound()) {
+            return;
+        }
+        for (Object resource :
+                TransactionSynchronizationManager.getResourceMap().values()) {
+            if (holdsData(resource) && !PersistenceContexts.isEmpty(resource)) {
+                return;
+            }
+        }
+        LAST_UNBOUND.get()[0] = now;
+        if (request != null) {
             request.restart();
         }
     }
 
-    private static Callbacks open(boolean isAtBegin) {
+    private static Callbacks open(@Nullable Begin begin) {
         /* Without an actual transaction, as with the propagation SUPPORTS, each write is committed at once. */
-        boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                || !TransactionSynchronizationManager.isActualTransactionActive();
-        Callbacks callbacks = new Callbacks(
-                new CacheTransaction(isUnbound() ? Ticks.now() : boundSince(request()), isReadOnly), isAtBegin);
+        boolean isActual = TransactionSynchronizationManager.isActualTransactionActive();
+        boolean isReadOnly = !isActual || TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        long began = begin != null ? begin.time : isActual ? LAST_UNBOUND.get()[0] : Ticks.now();
+        CacheTransaction transaction;
+        if (begin != null ? begin.isUnbound : isUnbound()) {
+            transaction = new CacheTransaction(began, began, isReadOnly, null);
+        } else {
+            CacheRequest request = request();
+            restartIfWithoutData(request);
+            transaction = new CacheTransaction(began, boundSince(request), isReadOnly, request);
+        }
+        Callbacks callbacks = new Callbacks(transaction, begin != null);
         CURRENT.set(callbacks);
         return callbacks;
     }

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.Cache;
@@ -42,7 +45,7 @@ final class TransactionsTest {
     }
 
     private static CacheManager caches(Replica replica) {
-        return new ReplicatedCacheManager(replica, name -> 100, name -> Duration.ofHours(1));
+        return new ReplicatedCacheManager(List.of(replica), name -> 100, name -> Duration.ofHours(1), List.of("rates"));
     }
 
     private TransactionTemplate transactions(boolean isReadOnly) {
@@ -148,6 +151,66 @@ final class TransactionsTest {
             TransactionSynchronizationManager.unbindResource("broker");
         }
         assertEquals(1, cache.get("milk", Integer.class));
+    }
+
+    @Test
+    void putIfAbsent_hasOneWinner_alsoAfterAnEviction() {
+        for (boolean evicts : List.of(false, true)) {
+            transactions(false).executeWithoutResult(status -> {
+                if (evicts) {
+                    cache.evict("form");
+                }
+                assertNull(cache.putIfAbsent("form", "first"));
+                assertEquals("first", cache.get("form", String.class));
+                assertEquals(
+                        "first",
+                        inAnotherRequest(() -> transactions(false)
+                                .execute(other ->
+                                        cache.putIfAbsent("form", "second").get())));
+            });
+        }
+        transactions(false).executeWithoutResult(status -> {
+            cache.clear();
+            assertNull(inAnotherRequest(() -> cache.putIfAbsent("form", "other")));
+            assertEquals("other", cache.putIfAbsent("form", "late").get());
+        });
+    }
+
+    @Test
+    void transactionWithMoreKeysThanFit_keepsCaching() {
+        assertEquals(300, loadsInATransaction(row -> row / 4));
+        cache.clear();
+        int ofLoop = loadsInATransaction(row -> row % 120);
+        assertTrue(ofLoop > 120 && ofLoop < 600, "loads: " + ofLoop);
+    }
+
+    private int loadsInATransaction(IntUnaryOperator keyOfRow) {
+        AtomicInteger loads = new AtomicInteger();
+        transactions(false)
+                .executeWithoutResult(status ->
+                        IntStream.range(0, 1_200).map(keyOfRow).forEach(key -> cache.get(key, loads::incrementAndGet)));
+        return loads.get();
+    }
+
+    @Test
+    void nonTransactionalCache_sharesValuesAtOnce_andRepeatsOnlyEvictions() {
+        Cache rates = caches.getCache("rates");
+        transactions(false).executeWithoutResult(status -> {
+            evictElsewhere("rates", "euro");
+            CompletableFuture<Integer> slow = new CompletableFuture<>();
+            CompletableFuture<Integer> own = rates.retrieve("euro", () -> slow);
+            CompletableFuture<Integer> joined = transactions(false)
+                    .execute(other -> rates.retrieve("euro", () -> CompletableFuture.completedFuture(0)));
+            slow.complete(1);
+            assertEquals(List.of(1, 1), List.of(own.join(), joined.join()));
+            rates.put("yen", 2);
+            rates.evict("peso");
+            inAnotherRequest(() -> rates.get("peso", () -> 3));
+            status.setRollbackOnly();
+        });
+        assertEquals(1, rates.get("euro", Integer.class));
+        assertEquals(2, rates.get("yen", Integer.class));
+        assertNull(rates.get("peso"));
     }
 
     @Test
