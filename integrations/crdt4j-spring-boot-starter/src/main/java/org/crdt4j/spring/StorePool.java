@@ -41,7 +41,7 @@ final class StorePool implements AutoCloseable {
                     + " have set crdt4j.spaces.schema, call inSchema with that name on the store, before createSchema()";
     private static final String UNWRAP =
             "Set crdt4j.spaces.unwrap-data-source=true if the wrapper only observes, as for tracing. A wrapper that"
-                    + " chooses a database, a schema or a role must not be bypassed: " + OWN_STORE;
+                    + " chooses a database, a schema or a role must not be bypassed, so do this instead. " + OWN_STORE;
 
     private final DataSource source;
     private final boolean isCopy;

@@ -136,10 +136,12 @@ final class WrittenKeys {
         return settings;
     }
 
-    /** Returns whether the value of any property refers to a name, in any of its spellings. */
+    /** Returns whether the value of another property refers to a name, in any of its spellings. */
     static boolean isInPlaceholder(Environment environment, String name) {
         return sourcesOf(environment).stream()
-                .flatMap(source -> Arrays.stream(source.getPropertyNames()).map(each -> textOf(source, each)))
+                .flatMap(source -> Arrays.stream(source.getPropertyNames())
+                        .filter(each -> !lettersOf(each).equals(lettersOf(name)))
+                        .map(each -> textOf(source, each)))
                 .flatMap(text -> PLACEHOLDER.matcher(text).results())
                 .anyMatch(placeholder -> lettersOf(placeholder.group(1)).equals(lettersOf(name)));
     }

@@ -199,6 +199,14 @@ final class SettingsTest {
     }
 
     @Test
+    void misspeltProperty_isNotExcusedByItsOwnPlaceholder() {
+        assertDays(
+                environment(Map.of(), Map.of("crdt4j.node.secret", "${CRDT4J_NODE_SECRET:}")),
+                Map.of(),
+                "crdt4j.node.secret is unknown");
+    }
+
+    @Test
     void variable_appliesToTheCacheWithItsLetters() {
         Environment environment = environment(
                 Map.of(
