@@ -235,7 +235,7 @@ final class HouseRulesTest {
 
     /**
      * The application may give an executor for its listeners, a replica asks which thread is in, and awaitAsync gives a future; the core itself
-     * starts no thread, except the timer of that future on Android.
+     * starts no thread, except the timer of that future on Android, and the empty virtual threads of {@code Pinning}.
      */
     @ArchTest
     static final ArchRule noThreads = noClasses()
@@ -257,7 +257,7 @@ final class HouseRulesTest {
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".replica.ReplicaExchange")
             .and()
-            .haveNameNotMatching(".*\\.platform\\.(Delays|Jdk).*")
+            .haveNameNotMatching(".*\\.platform\\.(Delays|Jdk|Pinning|RetryingLock|VirtualWaiters).*")
             .should()
             .dependOnClassesThat(Impurity.threading());
 
@@ -279,6 +279,8 @@ final class HouseRulesTest {
             .doNotHaveFullyQualifiedName(ROOT + ".replica.ReplicaBuilder")
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".crdt.StandaloneContext")
+            .and()
+            .haveNameNotMatching(".*\\.platform\\.(CarrierGate|RetryingLock|VirtualWaiters).*") // they time waits
             .should()
             .accessTargetWhere(Impurity.clockRead());
 

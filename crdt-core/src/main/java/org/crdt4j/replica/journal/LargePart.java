@@ -4,6 +4,7 @@ package org.crdt4j.replica.journal;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.crdt4j.platform.RetryingLock;
 import org.jspecify.annotations.Nullable;
 
 /** A part of a snapshot that is slow to encode. It is encoded without the replica's lock, so that changes can continue. Thread-safe. */
@@ -11,7 +12,7 @@ final class LargePart {
 
     private final Supplier<PendingParts> encoder;
     private final Consumer<Supplier<PendingParts>> taker;
-    private final ReentrantLock making = new ReentrantLock();
+    private final ReentrantLock making = new RetryingLock();
     private volatile @Nullable Supplier<PendingParts> outcome;
 
     /**

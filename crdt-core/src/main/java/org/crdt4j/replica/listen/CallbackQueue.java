@@ -10,6 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.platform.RetryingLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     /** A list of only this queue, so that a change that affects no other queue allocates none. */
     final List<CallbackQueue> alone = List.of(this);
 
-    final ReentrantLock lock = new ReentrantLock();
+    final ReentrantLock lock = new RetryingLock();
     private final Condition moved = lock.newCondition();
     private final BooleanSupplier isDurable;
 

@@ -4,10 +4,11 @@ package org.crdt4j.replica.write;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.crdt4j.platform.CarrierGate;
+import org.crdt4j.platform.RetryingLock;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.listen.CallbackQueue;
 import org.crdt4j.replica.listen.Callbacks;
@@ -23,8 +24,13 @@ public final class ReplicaLock implements StateLock {
     public final Journal journal;
     public final Callbacks calls;
     private final String name;
+
+    /* Each thread passes the gate before it takes the monitor. */
     private final Object monitor = new Object();
-    private final Lock closing = new ReentrantLock();
+    private final CarrierGate gate = new CarrierGate();
+
+    /* It is held while the storage is closed. Null until then; guarded by the monitor. */
+    private @Nullable Lock closing;
 
     /* The thread that holds the lock. Written under the lock; read without it, since a thread only checks whether it is itself. */
     private @Nullable Thread inside;
@@ -53,15 +59,25 @@ public final class ReplicaLock implements StateLock {
 
     @Override
     public <R> R call(Supplier<R> step) {
-        synchronized (monitor) {
-            return step.get();
+        CarrierGate.Pass pass = gate.enter();
+        try {
+            synchronized (monitor) {
+                return step.get();
+            }
+        } finally {
+            gate.leave(pass);
         }
     }
 
     @Override
     public void run(Runnable step) {
-        synchronized (monitor) {
-            step.run();
+        CarrierGate.Pass pass = gate.enter();
+        try {
+            synchronized (monitor) {
+                step.run();
+            }
+        } finally {
+            gate.leave(pass);
         }
     }
 
@@ -82,8 +98,13 @@ public final class ReplicaLock implements StateLock {
 
     /** Whether a thread that does not already hold the lock can change the replica. */
     public boolean isOpen() {
-        synchronized (monitor) {
-            return !closed && !journal.hasFailed() && !busy;
+        CarrierGate.Pass pass = gate.enter();
+        try {
+            synchronized (monitor) {
+                return !closed && !journal.hasFailed() && !busy;
+            }
+        } finally {
+            gate.leave(pass);
         }
     }
 
@@ -129,6 +150,7 @@ public final class ReplicaLock implements StateLock {
         List<CallbackQueue> due = List.of();
         R result;
         boolean hasAppended;
+        CarrierGate.Pass pass = gate.enter();
         try {
             synchronized (monitor) {
                 checkReady();
@@ -145,6 +167,7 @@ public final class ReplicaLock implements StateLock {
                 }
             }
         } finally {
+            gate.leave(pass);
             for (int index = 0; index < due.size(); index++) {
                 due.get(index).deliver(fromPeer);
             }
@@ -172,24 +195,29 @@ public final class ReplicaLock implements StateLock {
 
     /** Runs an action that only queues calls, and then makes them. The replica may be closed. */
     public void calling(Runnable action) {
-        List<CallbackQueue> due;
-        synchronized (monitor) {
+        List<CallbackQueue> due = call(() -> {
             action.run();
-            due = inside == null ? calls.withNewCalls() : List.of(); // otherwise the change in progress makes them
-        }
+            // Inside a change, that change makes the calls.
+            return inside == null ? calls.withNewCalls() : List.of();
+        });
         due.forEach(queue -> queue.deliver(false));
     }
 
     /** Runs application code that may only read. */
     public <R> R reading(Supplier<R> query) {
-        synchronized (monitor) {
-            boolean within = busy;
-            busy = true;
-            try {
-                return inside(query);
-            } finally {
-                busy = within;
+        CarrierGate.Pass pass = gate.enter();
+        try {
+            synchronized (monitor) {
+                boolean within = busy;
+                busy = true;
+                try {
+                    return inside(query);
+                } finally {
+                    busy = within;
+                }
             }
+        } finally {
+            gate.leave(pass);
         }
     }
 
@@ -205,21 +233,23 @@ public final class ReplicaLock implements StateLock {
 
     /** Refuses further changes, runs an action under the lock, and closes the storage. Returns when that is closed, by any thread. */
     public void close(Runnable last) {
-        synchronized (monitor) {
+        Lock turn = call(() -> {
             checkNotWithin();
-        }
-        closing.lock(); // not the monitor: a virtual thread that waits for the disk would pin its carrier
+            closing = closing == null ? new RetryingLock() : closing;
+            return closing;
+        });
+        turn.lock(); // not the monitor: a virtual thread that waits for the disk would pin its carrier
         try {
-            synchronized (monitor) {
-                if (closed) {
-                    return;
-                }
+            if (call(() -> closed)) {
+                return;
+            }
+            run(() -> {
                 closed = true;
                 last.run();
-            }
+            });
             journal.close();
         } finally {
-            closing.unlock();
+            turn.unlock();
         }
         calls.awaitLeftCalls();
     }

@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -23,6 +22,7 @@ import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.Transport;
+import org.crdt4j.platform.RetryingLock;
 import org.crdt4j.replica.Subscription;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +59,7 @@ final class Driver {
     /* A lookup or a connection attempt ignores interruptions, so closing does not wait for these threads. The engine refuses their result. */
     private final Set<Thread> dialing = ConcurrentHashMap.newKeySet();
 
-    private final Lock lock = new ReentrantLock();
+    private final Lock lock = new RetryingLock();
     private final Condition timerMoved = lock.newCondition();
     private final Condition changed = lock.newCondition();
     private final Engine engine;

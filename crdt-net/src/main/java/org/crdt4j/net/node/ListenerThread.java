@@ -31,9 +31,9 @@ final class ListenerThread implements Executor {
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /** Runs a task after all earlier ones. */
+    /** Runs a task after all earlier ones. The monitor keeps a virtual thread on its carrier while it waits for the pool's locks. */
     @Override
-    public void execute(Runnable task) {
+    public synchronized void execute(Runnable task) {
         thread.execute(task);
     }
 
@@ -43,7 +43,7 @@ final class ListenerThread implements Executor {
             return false;
         }
         try {
-            thread.execute(event);
+            execute(event);
             return true;
         } catch (RejectedExecutionException closed) {
             return false;

@@ -36,12 +36,12 @@ final class DiskThread {
     /** Schedules the task, unless it is already scheduled. */
     void wake() {
         if (isScheduled.compareAndSet(false, true)) {
-            thread.execute(this::run);
+            execute(this::run);
         }
     }
 
-    /** Runs another task, which must not throw. */
-    void execute(Runnable other) {
+    /** Runs another task, which must not throw. The monitor keeps a virtual thread on its carrier while it waits for the pool's locks. */
+    synchronized void execute(Runnable other) {
         thread.execute(other);
     }
 

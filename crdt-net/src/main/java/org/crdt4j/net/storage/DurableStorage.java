@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.platform.RetryingLock;
 import org.crdt4j.replica.SnapshotWriter;
 import org.crdt4j.replica.Storage;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,7 @@ public final class DurableStorage implements Storage {
     private final DiskThread diskThread = new DiskThread(this::workOnSnapshot);
 
     /* held briefly, to append and to switch generations */
-    private final ReentrantLock appending = new ReentrantLock();
+    private final ReentrantLock appending = new RetryingLock();
 
     private volatile long generation;
     private volatile boolean writing;

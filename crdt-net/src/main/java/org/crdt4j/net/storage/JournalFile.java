@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.platform.RetryingLock;
 
 /** An append-only journal with group commit. One thread appends at a time; any thread may write and force. */
 final class JournalFile implements Closeable {
@@ -32,8 +33,8 @@ final class JournalFile implements Closeable {
     private final Path file;
     private final Disk.OpenFile opened;
     private final Queue<ByteBuffer> pending = new ConcurrentLinkedQueue<>();
-    private final ReentrantLock writing = new ReentrantLock();
-    private final ReentrantLock forcing = new ReentrantLock();
+    private final ReentrantLock writing = new RetryingLock();
+    private final ReentrantLock forcing = new RetryingLock();
     private final Condition forcedFurther = forcing.newCondition();
     private boolean isForcing;
     private long allocated;

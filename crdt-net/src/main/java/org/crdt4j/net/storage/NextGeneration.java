@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
+import org.crdt4j.platform.RetryingLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,8 @@ final class NextGeneration {
     private final Directory directory;
     private final SnapshotFile snapshot;
     private final Queue<byte[]> pending = new ConcurrentLinkedQueue<>();
-    private final ReentrantLock appending = new ReentrantLock();
-    private final ReentrantLock committing = new ReentrantLock();
+    private final ReentrantLock appending = new RetryingLock();
+    private final ReentrantLock committing = new RetryingLock();
     private volatile @Nullable JournalFile journal;
     private boolean begun;
     private volatile @Nullable IOException failure;

@@ -388,12 +388,8 @@ final class SetAsideStore {
     }
 
     /** Shows a stored edit in the reports. It reads nothing, so a store that fails now cannot hide the work. */
-    synchronized void show(Edit edit) {
-        List<Work> all = new ArrayList<>();
-        bySpace.values().forEach(all::addAll);
-        all.removeIf(work -> edit.marks.containsKey(work.mark()));
+    void show(Edit edit) {
         for (Work work : edit.written) {
-            all.add(work);
             if (work.isListed()) {
                 Client.LOGGER.log(
                         Level.INFO,
@@ -402,7 +398,13 @@ final class SetAsideStore {
                         work.reason().message());
             }
         }
-        show(all);
+        synchronized (this) {
+            List<Work> all = new ArrayList<>();
+            bySpace.values().forEach(all::addAll);
+            all.removeIf(work -> edit.marks.containsKey(work.mark()));
+            all.addAll(edit.written);
+            show(all);
+        }
     }
 
     void discard(List<Work> pieces) {

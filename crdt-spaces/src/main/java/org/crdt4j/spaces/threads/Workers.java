@@ -11,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.platform.RetryingLock;
 import org.crdt4j.platform.VirtualMachine;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public final class Workers implements Executor {
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
     /* It has no rank: any thread may take it, and nothing is called under it. */
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ReentrantLock lock = new RetryingLock();
     private final Condition belowLimit = lock.newCondition();
     private final Condition threadEnded = lock.newCondition();
 
