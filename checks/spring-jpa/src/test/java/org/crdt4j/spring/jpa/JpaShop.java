@@ -49,6 +49,11 @@ class JpaShop {
         work.get().run();
     }
 
+    @GetMapping("/thread")
+    String thread() {
+        return Thread.currentThread().toString();
+    }
+
     @GetMapping("/price/{item}")
     int price(@PathVariable("item") String item) {
         return catalog.price(item);

@@ -150,6 +150,13 @@ final class JpaShopTest {
         }
     }
 
+    /** The stage "virtual" of .ci/long sets the property. */
+    @Test
+    void requests_runOnVirtualThreads_ifThatIsEnabled() {
+        String thread = send(first, "GET", "/thread", "");
+        assertEquals(Boolean.getBoolean("spring.threads.virtual.enabled"), thread.startsWith("VirtualThread"), thread);
+    }
+
     @Test
     void oldPersistenceContext_doesNotFillTheCache_butTheNextRequestDoes() {
         assertEquals("10", send(first, "GET", "/overtaken/tea", ""));
