@@ -142,6 +142,10 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         beforeAskingForRights(counter, amount);
     }
 
+    /** Called when a request for rights has waited for its whole timeout, so that the log can name their holders. */
+    @InternalApi
+    protected void afterRightsTimedOut(String counter) {}
+
     /** Called at the start of each request for rights, so that a client can refuse it. */
     @InternalApi
     protected void checkMayRequestRights() {}
@@ -479,6 +483,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
                 }
                 run(counter, objects -> objects.askForRights(search));
             }
+            reportTimeout(counter, search, timeout);
             return search.hasSucceeded();
         }
 
@@ -500,7 +505,14 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
                 }
                 run(name, objects -> objects.askAndTake(search, counter, amount));
             }
+            reportTimeout(name, search, timeout);
             return search;
+        }
+
+        private void reportTimeout(String counter, RightsSearch search, Duration timeout) {
+            if (!search.hasSucceeded() && !search.isSoldOut() && timeout.compareTo(Duration.ZERO) > 0) {
+                afterRightsTimedOut(counter);
+            }
         }
 
         /* each round uses the replica that has the counter then */

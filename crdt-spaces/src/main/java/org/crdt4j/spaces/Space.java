@@ -410,6 +410,12 @@ public final class Space extends RoutedObjects {
         engine.rights.callAll(name, counter, amount);
     }
 
+    @InternalApi
+    @Override
+    protected void afterRightsTimedOut(String counter) {
+        engine.rights.timedOut(name, counter);
+    }
+
     void moveListeners(Replica before, Replica after) {
         replaced(before, after);
     }

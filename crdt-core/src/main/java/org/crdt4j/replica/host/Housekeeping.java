@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.host;
 
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
@@ -11,8 +12,10 @@ import org.crdt4j.map.NestingMap;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.compaction.TraceWarning;
 import org.crdt4j.replica.inspect.HeapSize;
+import org.crdt4j.replica.message.EmptySince;
 import org.crdt4j.replica.parts.ReplicaParts;
 import org.crdt4j.replica.rights.Reclaiming;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.write.ReplicaLock;
 
@@ -87,6 +90,19 @@ public final class Housekeeping {
         });
     }
 
+    /** Returns whether some object may be empty. */
+    public boolean hasEmptyObjects() {
+        return lock.reading(() -> state.objects().emptyCount() > 0);
+    }
+
+    /** Lets the retention of the empty objects that a version covers count from a time. Must be called while loading, for the earliest time first. */
+    public void emptySince(long millis, VersionVector events) {
+        lock.reading(() -> {
+            state.objects().restore(new EmptySince(millis, events));
+            return true;
+        });
+    }
+
     /** Logs a warning if traces of removed data are kept, and outweigh the live data many times; returns whether it did. Visits all data. */
     public boolean warnOfTraces() {
         return !parts.automation().forgets() && lock.reading(() -> TraceWarning.warn(replica.name(), state));
@@ -116,6 +132,14 @@ public final class Housekeeping {
     /** Returns the replicas that have rights in any bounded counter. Visits all objects, under the lock. */
     public Set<ReplicaId> ownersOfRights() {
         return lock.reading(() -> Reclaiming.owners(state.objects()));
+    }
+
+    /** Returns the names of the application's objects that are not empty. Unlike {@link Replica#names}, it computes no fingerprints. */
+    public List<String> names() {
+        return lock.reading(() -> state.objects().all().stream()
+                .filter(entry -> !ObjectNames.isInternal(entry.name()) && !entry.isEmpty())
+                .map(entry -> entry.name())
+                .toList());
     }
 
     /** Sets which identities get the rights of bounded counters that this replica creates or transfers. */

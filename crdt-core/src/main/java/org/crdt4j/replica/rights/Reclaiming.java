@@ -82,7 +82,7 @@ public final class Reclaiming implements Upkeep {
     }
 
     private static List<ObjectEntry<?, ?, ?>> countersIn(ObjectStore objects) {
-        return objects.startingWith("")
+        return objects.all().stream()
                 .filter(entry -> entry.crdt() instanceof BoundedCounter)
                 .toList();
     }

@@ -21,9 +21,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
+import org.crdt4j.spaces.threads.SharedFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only a value without users, pins and unconfirmed changes is unloaded. The candidates are visited in a circle, and one that was used since its
  * last visit is spared once (the clock algorithm). For example, the cache is full with A, B and C, and A was used again. The load of D spares A, and
- * unloads B. If all three are in use, that load waits, and fails when the patience is over.
+ * unloads B. If all three are in use, that load waits, and fails when the patience is over. The users who have waited for
+ * a load share its failure.
  *
  * @param <K> the key
  * @param <V> the value
@@ -92,6 +95,11 @@ public final class Cache<K, V extends Cached> {
         /** Called without a lock after a stale value was replaced, before it is closed. May be repeated. */
         void replaced(V before, V after);
 
+        /** Returns what creates the exceptions for the users who have waited for a failed load, or null if each should try by itself. */
+        default @Nullable Supplier<RuntimeException> copiesOf(RuntimeException failure) {
+            return null;
+        }
+
         /** Returns the exception for a load that found no room. */
         RuntimeException full();
 
@@ -103,6 +111,7 @@ public final class Cache<K, V extends Cached> {
 
         final K key;
         final RankedLock lock = new RankedLock(Rank.CACHE_ENTRY);
+        final SharedFailure failure = new SharedFailure();
         volatile @Nullable V value;
         final AtomicInteger pins = new AtomicInteger();
 
@@ -125,6 +134,12 @@ public final class Cache<K, V extends Cached> {
             super("the cache has no room", null, false, false);
             this.bytes = bytes;
         }
+    }
+
+    private enum Unloading {
+        IF_IDLE,
+        IF_CONFIRMED,
+        AFTER_DRAINING
     }
 
     private record Dropped(Object version, long bytes) {}
@@ -216,7 +231,7 @@ public final class Cache<K, V extends Cached> {
             return before;
         }
         V value;
-        slot.lock.lock();
+        slot.failure.lockOrThrow(slot.lock);
         try {
             before = slot.value;
             if (isClosed) {
@@ -227,6 +242,12 @@ public final class Cache<K, V extends Cached> {
                 return before;
             }
             value = before == null ? loadWhenItFits(slot) : load(slot, before);
+        } catch (RuntimeException failure) {
+            Supplier<RuntimeException> copies = source.copiesOf(failure);
+            if (copies != null) {
+                slot.failure.failed(copies);
+            }
+            throw failure;
         } finally {
             if (slot.value == null) {
                 remove(slot);
@@ -371,7 +392,7 @@ public final class Cache<K, V extends Cached> {
         for (int step = 0; step < STEPS_OF_A_RELEASE && bytes.get() > limits.bytes(); step++) {
             Slot next = nextCandidate();
             if (next != null && next.value != value) {
-                unload(next, false);
+                unload(next, Unloading.IF_CONFIRMED);
             }
         }
     }
@@ -453,7 +474,7 @@ public final class Cache<K, V extends Cached> {
     private boolean unloadOne(boolean drains) {
         for (int left = 2 * size(); left > 0; left--) {
             Slot next = nextCandidate();
-            if (next != null && unload(next, drains)) {
+            if (next != null && unload(next, drains ? Unloading.AFTER_DRAINING : Unloading.IF_CONFIRMED)) {
                 return true;
             }
         }
@@ -479,7 +500,7 @@ public final class Cache<K, V extends Cached> {
         return next;
     }
 
-    private boolean unload(Slot slot, boolean drains) {
+    private boolean unload(Slot slot, Unloading when) {
         if (slot.lock.isHeldByCurrentThread() || !slot.lock.tryLock()) {
             return false;
         }
@@ -489,7 +510,7 @@ public final class Cache<K, V extends Cached> {
             if (value == null || slot.pins.get() > 0 || !value.holders.compareAndSet(1, 0)) {
                 return false;
             }
-            if (!mayLeave(value, drains)) {
+            if (!mayLeave(value, when)) {
                 return false;
             }
             value.uncount();
@@ -502,11 +523,17 @@ public final class Cache<K, V extends Cached> {
     }
 
     /* If the value has to stay, this admits users again. */
-    private boolean mayLeave(V value, boolean drains) {
+    private boolean mayLeave(V value, Unloading when) {
         boolean mayLeave = false;
         try {
+            if (when == Unloading.IF_IDLE && !value.isStale() && value.staysWhenIdle()) {
+                value.usedAt = System.nanoTime(); // it is asked again after another idle time
+                return false;
+            }
             value.beforeUnloading();
-            mayLeave = value.isStale() ? !value.awaitsSuccessor() : value.isConfirmed() || (drains && drain(value));
+            mayLeave = value.isStale()
+                    ? !value.awaitsSuccessor()
+                    : value.isConfirmed() || (when == Unloading.AFTER_DRAINING && drain(value));
             return mayLeave;
         } finally {
             value.holders.set(mayLeave ? 0 : 1);
@@ -535,7 +562,7 @@ public final class Cache<K, V extends Cached> {
         for (Slot slot : slots.values()) {
             V value = slot.value;
             if (value != null && System.nanoTime() - value.usedAt >= idle) {
-                unload(slot, false);
+                unload(slot, Unloading.IF_IDLE);
             }
         }
         shrinkTo(limits.bytes(), true);
@@ -550,6 +577,13 @@ public final class Cache<K, V extends Cached> {
         boolean hasUnloaded = true;
         while (hasUnloaded && bytes.get() > most && size() > 1) {
             hasUnloaded = unloadOne(false) || (drains && unloadOne(true));
+        }
+    }
+
+    /** Whether the load of a key has begun before all others. These may be waiting for it, so it must not wait for them. */
+    public boolean isOldestLoad(K key) {
+        synchronized (loaded) {
+            return !loading.isEmpty() && loading.iterator().next().key.equals(key);
         }
     }
 
@@ -590,7 +624,17 @@ public final class Cache<K, V extends Cached> {
 
     /** Refuses further uses, and waits briefly for those that have begun. Returns whether they have ended. */
     public boolean refuseUses() {
+        refuseNewUses();
+        return awaitUnused();
+    }
+
+    /** Refuses further uses. */
+    public void refuseNewUses() {
         isClosed = true;
+    }
+
+    /** Waits briefly for the uses that have begun, and returns whether they have ended. */
+    public boolean awaitUnused() {
         boolean isIdle = true;
         long start = System.nanoTime();
         for (V value : values()) {

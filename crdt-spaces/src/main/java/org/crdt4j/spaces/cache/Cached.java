@@ -37,6 +37,11 @@ public abstract class Cached {
         return false;
     }
 
+    /** Whether it stays although it is idle, until its room is needed. Only called while the value has no user. */
+    protected boolean staysWhenIdle() {
+        return false;
+    }
+
     /** Called while it has no user, before it is asked whether it is confirmed. May make last changes. */
     protected void beforeUnloading() {}
 

@@ -54,8 +54,8 @@ public final class Replay {
         return bytes;
     }
 
-    /* a compressed message begins with its length, seven bits in each byte */
-    private static long size(byte[] message) {
+    /** Like the other form, for one message. A compressed one begins with its length, seven bits in each byte. */
+    public static long size(byte[] message) {
         long length = 0;
         if (message.length > Long.BYTES && message[0] == COMPRESSED) {
             int index = 0;

@@ -6,6 +6,7 @@
  *   <li>{@code Cache} loads on first use, and unloads what is idle or over the budget. Its values extend {@code Cached}.
  *   <li>{@code Unconfirmed} holds the changes of a replica until the log has them; {@code Confirmations} are the futures that wait for that.
  *   <li>{@code Replay} gives the messages of a log to a replica.
+ *   <li>{@code LifeCycle} lists what spaces and shards do alike; {@code HeapEstimate} and {@code SilentHolders} serve both.
  * </ul>
  *
  * <p>Invariants:

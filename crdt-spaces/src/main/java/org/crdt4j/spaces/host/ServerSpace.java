@@ -6,6 +6,7 @@ import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.cache.LifeCycle;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.rights.StrandedRights;
@@ -48,6 +49,12 @@ final class ServerSpace extends LoadedSpace {
     protected void loaded() {
         ReplicaHost.of(replica()).housekeeping().setRightsRule(new Unclaimed(false));
         strandedRights.check(this);
+    }
+
+    /* Otherwise a signal makes this process load the space when another one needs its rights. */
+    @Override
+    protected boolean staysWhenIdle() {
+        return LifeCycle.hasOwnRights(replica()) && context.store().missesSignals();
     }
 
     @Override

@@ -7,6 +7,7 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
+import org.crdt4j.spaces.threads.SharedFailure;
 
 /** The lease of this process. When it has ended, the next caller takes another. Thread-safe. */
 public final class Leases {
@@ -14,6 +15,7 @@ public final class Leases {
     private final Store store;
     private final Duration duration;
     private final RankedLock taking = new RankedLock(Rank.LEASE);
+    private final SharedFailure failure = new SharedFailure();
     private volatile HeldLease current;
 
     @GuardedBy("taking")
@@ -35,7 +37,7 @@ public final class Leases {
         if (!known.isOver()) {
             return known;
         }
-        taking.lock();
+        failure.lockOrThrow(taking);
         try {
             if (isClosed) {
                 throw closed();
@@ -44,6 +46,9 @@ public final class Leases {
                 current = new HeldLease(store, duration);
             }
             return current;
+        } catch (StoreException unreachable) {
+            failure.failed(() -> new StoreException(String.valueOf(unreachable.getMessage()), unreachable.getCause()));
+            throw unreachable;
         } finally {
             taking.unlock();
         }

@@ -29,6 +29,8 @@ import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Cached;
+import org.crdt4j.spaces.cache.HeapEstimate;
+import org.crdt4j.spaces.cache.LifeCycle;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.lease.HeldLease;
@@ -103,7 +105,7 @@ public abstract class LoadedSpace extends Cached {
 
     /* The monitor may be taken under the lock of the replica. No other lock is taken under it. */
     @GuardedBy("this")
-    private final Footprint footprint = new Footprint();
+    private final HeapEstimate footprint = new HeapEstimate();
 
     @GuardedBy("this")
     private final LogTail tail = new LogTail();
@@ -344,8 +346,7 @@ public abstract class LoadedSpace extends Cached {
     /** Removes what has expired or is to be forgotten. */
     public void expire() {
         if (mayDelete()) {
-            replica.expire();
-            forget();
+            LifeCycle.expireAndForget(replica);
         }
     }
 
@@ -362,7 +363,7 @@ public abstract class LoadedSpace extends Cached {
         if (context.wiring.servesClients()) {
             ReplicaHost.of(replica).housekeeping().keepEmptyObjects(KeptDeletions.limit(heap));
         }
-        byte[] unused = replica.digest();
+        LifeCycle.dropEmptyObjects(replica);
     }
 
     /** Applies and stores changes of other replicas. What is refused now is in the log for the next load. */

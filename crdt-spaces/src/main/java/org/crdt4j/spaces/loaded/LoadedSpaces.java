@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.ReplicaBuilder;
@@ -448,6 +449,15 @@ public final class LoadedSpaces {
             wiring.replaced(after.name(), before.replica(), after.replica());
             calls.replaced(before.replica().listenerCalls());
             replacementListeners.forEach(listener -> listener.accept(after.name()));
+        }
+
+        @Override
+        public @Nullable Supplier<RuntimeException> copiesOf(RuntimeException failure) {
+            String message = String.valueOf(failure.getMessage());
+            if (failure instanceof StoreException) {
+                return () -> new StoreException(message, failure.getCause());
+            }
+            return failure instanceof MemoryFullException ? () -> new MemoryFullException(message) : null;
         }
 
         @Override

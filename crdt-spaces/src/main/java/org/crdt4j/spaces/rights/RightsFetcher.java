@@ -12,11 +12,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.platform.Exact;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedBoundedCounter;
+import org.crdt4j.spaces.cache.SilentHolders;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.lease.Takeovers;
+import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
@@ -40,6 +43,9 @@ public final class RightsFetcher {
 
     private static final int SIGNAL_BYTES = 1 + Long.BYTES;
 
+    private static final String REMEDY = "Without notifications, a process answers only while it has the space loaded,"
+            + " so let each process read the counter when it starts";
+
     private record Need(
             String space, int generation, String counter, ReplicaId taker, Map<ReplicaId, BigInteger> rights) {
 
@@ -55,6 +61,7 @@ public final class RightsFetcher {
     private final StrandedRights stranded;
     private final Diagnostics diagnostics;
     private final Jobs loads;
+    private final SilentHolders silent = new SilentHolders();
 
     public RightsFetcher(
             Settings settings,
@@ -108,6 +115,15 @@ public final class RightsFetcher {
      */
     public void callAll(String space, String counter, long amount) {
         fetch(space, counter, BigInteger.valueOf(amount), need -> BigInteger.valueOf(Long.MAX_VALUE));
+    }
+
+    /** Logs who has the rights for which a call has waited in vain. */
+    public void timedOut(String space, String counter) {
+        LoadedSpace loaded = spaces.cache.peek(space);
+        if (loaded != null && !loaded.hasStrandedRights) { // those have a warning of their own
+            silent.warning(loaded.replica(), counter, holder -> "a process", REMEDY)
+                    .ifPresent(warning -> Diagnostics.LOGGER.log(Level.WARNING, warning));
+        }
     }
 
     private void fetch(String space, String counter, BigInteger wanted, Function<Need, BigInteger> most) {

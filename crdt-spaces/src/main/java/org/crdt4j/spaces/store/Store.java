@@ -243,6 +243,12 @@ public interface Store extends AutoCloseable {
      */
     void signal(String space, byte[] data);
 
+    /** Returns whether other processes may use this store although their signals do not arrive here now. It does not use the database. */
+    @InternalApi
+    default boolean missesSignals() {
+        return false;
+    }
+
     /** Tells a listener of commits and signals until the subscription or the store is closed. It does not wait for the database. */
     Subscription listen(Listener listener);
 

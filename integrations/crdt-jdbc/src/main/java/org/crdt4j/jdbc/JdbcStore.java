@@ -49,7 +49,7 @@ public final class JdbcStore implements Store {
     private volatile boolean closed;
 
     /* guarded by this */
-    private @Nullable Receiver receiver;
+    private volatile @Nullable Receiver receiver;
 
     private JdbcStore(Connections connections, @Nullable PoolConnections listening) {
         this.connections = connections;
@@ -351,6 +351,13 @@ public final class JdbcStore implements Store {
             ready.signal(space, data);
             return this;
         });
+    }
+
+    @InternalApi
+    @Override
+    public boolean missesSignals() {
+        Receiver present = receiver;
+        return !isExclusive() && (present == null || !present.isConnected());
     }
 
     @Override

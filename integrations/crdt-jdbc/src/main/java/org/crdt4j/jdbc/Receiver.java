@@ -54,6 +54,10 @@ final class Receiver {
         this.listeners = listeners;
     }
 
+    boolean isConnected() {
+        return connected;
+    }
+
     void start() {
         thread.setDaemon(true);
         thread.start();

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.loaded;
+package org.crdt4j.spaces.cache;
 
 /**
- * An upper bound for the heap of a loaded space: what was last measured, and the most that the messages since can have added. Changes often
- * replace each other, so the space is measured again when the bound has doubled. Not thread-safe.
+ * An upper bound for the heap of a space or a shard: what was last measured, and the most that the messages since can have added. Changes often
+ * replace each other, so it is measured again when the bound has doubled. Not thread-safe.
  */
-final class Footprint {
+public final class HeapEstimate {
 
     /* what the measurement leaves out: the parts of a replica that do not grow, and those of this module */
     private static final long HEAP_OF_A_SPACE = 5_500;
@@ -27,12 +27,12 @@ final class Footprint {
     private boolean hasKeptReads;
 
     /** Makes a guess before a space is decoded. */
-    void expect(long encodedBytes) {
+    public void expect(long encodedBytes) {
         measured = USUAL_HEAP_OF_A_BYTE * encodedBytes;
     }
 
     /** Takes a bound in place of the first measurement, which takes much of the time to load a small space. Returns false for a larger one. */
-    boolean guess(long encodedBytes) {
+    public boolean guess(long encodedBytes) {
         if (encodedBytes > SMALL_BYTES) {
             return false;
         }
@@ -41,49 +41,49 @@ final class Footprint {
         return true;
     }
 
-    void add(long messageBytes) {
+    public void add(long messageBytes) {
         growth += MOST_HEAP_OF_A_BYTE * messageBytes;
     }
 
     /** Adds the heap of records that reads have kept. */
-    void addKeptReads(long heapBytes) {
+    public void addKeptReads(long heapBytes) {
         growth += heapBytes;
         hasKeptReads = true;
     }
 
     /** Returns whether reads have kept records since the last call. */
-    boolean takeKeptReads() {
+    public boolean takeKeptReads() {
         boolean had = hasKeptReads;
         hasKeptReads = false;
         return had;
     }
 
-    long growth() {
+    public long growth() {
         return growth;
     }
 
     /** Whether a measurement could halve the bound. Its cost is then a constant for each change. */
-    boolean hasDoubled() {
+    public boolean hasDoubled() {
         return growth > Math.max(LEAST_GROWTH, measured);
     }
 
     /** Whether the bound says so little that it should be measured even while memory is plentiful. */
-    boolean isLoose() {
+    public boolean isLoose() {
         return growth > LOOSE * (measured + 8 * LEAST_GROWTH);
     }
 
     /** Records a measurement that began at some growth. */
-    void measured(long bytes, long growthBefore) {
+    public void measured(long bytes, long growthBefore) {
         measured = bytes + bytes / 8; // the measurement is off by up to a tenth
         growth = Math.max(0, growth - growthBefore);
     }
 
     /** Returns the most that the data can take, without the margins of {@link #heap}. It is the measurement itself if there is no growth. */
-    long dataBytes() {
+    public long dataBytes() {
         return measured - measured / 9 + growth;
     }
 
-    long heap(long unconfirmedBytes) {
+    public long heap(long unconfirmedBytes) {
         return HEAP_OF_A_SPACE + measured + growth + HEAP_OF_AN_UNCONFIRMED_BYTE * unconfirmedBytes;
     }
 }
