@@ -82,7 +82,7 @@ final class Alarm implements Runnable {
             report(found);
             for (Shard shard : shards.all()) {
                 if (closed.getCount() > 0) {
-                    shard.forget(false);
+                    shard.upkeep.forgetAsDeclared();
                 }
             }
         } catch (RuntimeException failure) {

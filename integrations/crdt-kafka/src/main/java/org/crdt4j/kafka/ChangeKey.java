@@ -2,6 +2,7 @@
 package org.crdt4j.kafka;
 
 import java.nio.ByteBuffer;
+import java.util.function.IntPredicate;
 import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ record ChangeKey(
         Kind kind, int epochId, long event, @Nullable ReplicaId identity) {
 
     enum Kind {
-        /** Written by a newer release, or by another program. */
+        /** Written by a newer release, or by another program; see {@link #mayBeOfLaterRelease}. */
         UNKNOWN,
         CHANGE,
         /** Several changes, see {@link Pack}. */
@@ -27,6 +28,7 @@ record ChangeKey(
     private static final byte CHANGE = 1;
     private static final byte EPOCH = 2;
     private static final byte PACK = 3;
+    private static final byte LAST_RESERVED_KIND = 8;
     private static final int FIXED_BYTES = 5;
     private static final int EPOCH_BYTES = FIXED_BYTES + Long.BYTES + Integer.BYTES;
     private static final ChangeKey UNKNOWN = new ChangeKey(Kind.UNKNOWN, 0, 0, null);
@@ -58,6 +60,17 @@ record ChangeKey(
                 .array();
     }
 
+    /**
+     * Returns whether a key that is not known here may belong to a change. Every release begins its keys with a kind and an epoch, and takes a
+     * kind above 8 only within an epoch that has begun. Text, JSON, small numbers and the keys of a schema registry have neither form.
+     */
+    static boolean mayBeOfLaterRelease(byte @Nullable [] bytes, IntPredicate isCurrentEpoch) {
+        return bytes != null
+                && bytes.length >= FIXED_BYTES
+                && ((bytes[0] >= CHANGE && bytes[0] <= LAST_RESERVED_KIND)
+                        || isCurrentEpoch.test(ByteBuffer.wrap(bytes).getInt(1)));
+    }
+
     static ChangeKey parse(byte @Nullable [] bytes) {
         if (bytes == null || bytes.length < FIXED_BYTES) {
             return UNKNOWN;
@@ -65,7 +78,7 @@ record ChangeKey(
         ByteBuffer key = ByteBuffer.wrap(bytes);
         byte kind = key.get();
         int epochId = key.getInt();
-        if (kind == EPOCH && bytes.length == EPOCH_BYTES) {
+        if (kind == EPOCH && bytes.length == EPOCH_BYTES && key.getInt(EPOCH_BYTES - Integer.BYTES) >= 0) {
             return new ChangeKey(Kind.EPOCH, epochId, 0, new ReplicaId(key.getLong(), key.getInt()));
         }
         if ((kind != CHANGE && kind != PACK) || bytes.length > FIXED_BYTES + Long.BYTES) {

@@ -3,9 +3,11 @@ package org.crdt4j.kafka;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -21,10 +23,15 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidPidMappingException;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.jspecify.annotations.Nullable;
 
 /** Creates Kafka clients with the settings that durability depends on. Thread-safe. */
 final class Clients implements AutoCloseable {
@@ -33,6 +40,11 @@ final class Clients implements AutoCloseable {
     private static final int BUFFER_BYTES = 32 << 20;
     private static final int REQUEST_BYTES = 1 << 20;
     private static final int RETRY_MILLIS = 5;
+    private static final long FETCH_BYTES = 50 << 20;
+
+    /* The background work needs these again and again, and each new client logs all its settings. */
+    private static final int KEPT_READERS = 2;
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /* Properties are often shared with the application's own clients. These would break ours, or what durability depends on. */
     private static final Set<String> IGNORED = Set.of(
@@ -47,8 +59,12 @@ final class Clients implements AutoCloseable {
             "retries",
             "max.in.flight.requests.per.connection");
 
+    private record Idle(Consumer<byte[], byte[]> reader, long since) {}
+
     private final Map<String, Object> common;
-    private final Deque<Consumer<byte[], byte[]>> readers = new ArrayDeque<>();
+
+    /* the one that was used last comes first */
+    private final Deque<Idle> readers = new ArrayDeque<>();
     private boolean closed;
 
     /* tests shorten it once an instance is open */
@@ -67,6 +83,12 @@ final class Clients implements AutoCloseable {
         return settings;
     }
 
+    /* Kafka's defaults alone would fill a small heap. */
+    private static int withinHeap(long bytes) {
+        return (int) Math.min(
+                bytes, Math.max(2L * REQUEST_BYTES, Runtime.getRuntime().maxMemory() / 32));
+    }
+
     Admin admin() {
         int limit = Math.max(timeoutMillis, ATTEMPT_MILLIS);
         return Admin.create(with(Map.of("default.api.timeout.ms", limit, "request.timeout.ms", ATTEMPT_MILLIS / 2)));
@@ -78,6 +100,7 @@ final class Clients implements AutoCloseable {
     Producer<byte[], byte[]> producer() {
         Map<String, Object> settings = new HashMap<>();
         settings.put("linger.ms", 0);
+        settings.put("buffer.memory", common.getOrDefault("buffer.memory", withinHeap(BUFFER_BYTES)));
         settings.put("delivery.timeout.ms", Integer.MAX_VALUE);
         settings.put("max.block.ms", 0); // if the buffer is full, a bundle takes over, see Outbox
         settings.put("metadata.max.idle.ms", Integer.MAX_VALUE); // a send cannot wait for metadata
@@ -122,7 +145,7 @@ final class Clients implements AutoCloseable {
     Producer<byte[], byte[]> transactional(String name, Duration timeout) {
         Map<String, Object> settings = new HashMap<>();
         settings.put("transactional.id", name);
-        settings.put("buffer.memory", BUFFER_BYTES); // whatever the application sets for single changes
+        settings.put("buffer.memory", withinHeap(BUFFER_BYTES)); // whatever the application sets for single changes
         settings.put("transaction.timeout.ms", Math.toIntExact(timeout.toMillis()));
         settings.put("delivery.timeout.ms", ATTEMPT_MILLIS);
         settings.put("request.timeout.ms", ATTEMPT_MILLIS / 2);
@@ -150,6 +173,7 @@ final class Clients implements AutoCloseable {
         settings.put("allow.auto.create.topics", false);
         settings.put("isolation.level", "read_committed");
         settings.put("max.poll.records", 5_000);
+        settings.put("fetch.max.bytes", common.getOrDefault("fetch.max.bytes", withinHeap(FETCH_BYTES)));
         settings.put("default.api.timeout.ms", timeoutMillis);
         settings.putAll(more);
         return new KafkaConsumer<>(with(settings));
@@ -157,13 +181,12 @@ final class Clients implements AutoCloseable {
 
     /** Lends a pooled consumer for reading up to the end of a partition. */
     <R> R reading(Function<Consumer<byte[], byte[]>, R> use) {
-        Consumer<byte[], byte[]> reader;
+        Idle idle;
         synchronized (readers) {
-            reader = readers.poll();
+            idle = readers.poll();
         }
-        if (reader == null) {
-            reader = consumer(Map.of("fetch.max.wait.ms", 10)); // a fetch at the end holds up the next one
-        }
+        /* a fetch at the end holds up the next one */
+        Consumer<byte[], byte[]> reader = idle == null ? consumer(Map.of("fetch.max.wait.ms", 10)) : idle.reader;
         boolean isReusable = false;
         try {
             R result = use.apply(reader);
@@ -177,11 +200,23 @@ final class Clients implements AutoCloseable {
     private void release(Consumer<byte[], byte[]> reader, boolean isReusable) {
         synchronized (readers) {
             if (isReusable && !closed) {
-                readers.add(reader);
+                readers.push(new Idle(reader, System.nanoTime()));
                 return;
             }
         }
         close(reader, Duration.ZERO);
+    }
+
+    /** Closes the pooled consumers that have not been used for a while, and returns their number. */
+    int closeIdleReaders(long nowNanos) {
+        List<Idle> idle = new ArrayList<>();
+        synchronized (readers) {
+            while (readers.size() > KEPT_READERS && nowNanos - readers.getLast().since > IDLE_NANOS) {
+                idle.add(readers.removeLast());
+            }
+        }
+        idle.forEach(each -> close(each.reader, Duration.ZERO));
+        return idle.size();
     }
 
     /** Returns the end of a log, including open transactions. */
@@ -192,6 +227,15 @@ final class Clients implements AutoCloseable {
         } finally {
             close(reader, Duration.ZERO);
         }
+    }
+
+    /** Whether a transactional producer has failed because it no longer owns its id. */
+    static boolean isFenced(@Nullable Throwable failure) {
+        return failure instanceof ProducerFencedException
+                || failure instanceof InvalidProducerEpochException
+                || failure instanceof InvalidTxnStateException
+                || failure instanceof InvalidPidMappingException
+                || (failure != null && isFenced(failure.getCause()));
     }
 
     static void close(Consumer<?, ?> consumer, Duration timeout) {
@@ -216,12 +260,12 @@ final class Clients implements AutoCloseable {
 
     @Override
     public void close() {
-        Collection<Consumer<byte[], byte[]>> left;
+        Collection<Idle> left;
         synchronized (readers) {
             closed = true;
             left = new ArrayDeque<>(readers);
             readers.clear();
         }
-        left.forEach(reader -> close(reader, Duration.ZERO));
+        left.forEach(each -> close(each.reader, Duration.ZERO));
     }
 }

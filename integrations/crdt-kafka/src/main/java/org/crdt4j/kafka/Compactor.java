@@ -37,10 +37,14 @@ final class Compactor implements Runnable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /* In a burst, states would be due all the time. They then get a tenth of it, so that they do not slow down the changes. */
+    private static final int PAUSE_FACTOR = 10;
+    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /**
      * When to write states.
      *
-     * @param changes after this many records
+     * @param changes after this many changes, or fewer large ones
      * @param interval after this time, if there are any records
      * @param retention how long changes are kept
      * @param deletes whether the instances delete older changes, because the brokers do not
@@ -60,6 +64,8 @@ final class Compactor implements Runnable {
     private final Set<Integer> owned = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Progress> progressByPartition = new ConcurrentHashMap<>();
     private final Semaphore stop = new Semaphore(0);
+    private final Tails tails;
+    private long countAt = System.nanoTime();
     private String protocol;
     private volatile @Nullable Consumer<byte[], byte[]> member;
     private volatile boolean closed;
@@ -80,6 +86,7 @@ final class Compactor implements Runnable {
         this.layout = layout;
         this.writer = writer;
         this.rules = rules;
+        this.tails = new Tails(clients, rules.changes());
         this.protocol = protocol;
     }
 
@@ -110,6 +117,13 @@ final class Compactor implements Runnable {
                 }
             }
         }
+        tails.close();
+    }
+
+    /** Whether the group is known to have other instances. */
+    boolean hasOtherMembers() {
+        int own = owned.size();
+        return member != null && own > 0 && own < layout.shards();
     }
 
     private String group() {
@@ -156,6 +170,7 @@ final class Compactor implements Runnable {
             for (TopicPartition each : partitions) {
                 owned.remove(each.partition());
                 progressByPartition.remove(each.partition());
+                writer.producers.discard(each.partition());
             }
         }
 
@@ -203,6 +218,36 @@ final class Compactor implements Runnable {
                     afterWrite.run();
                 }
             }
+        }
+        if (!closed && System.nanoTime() - countAt >= 0) {
+            compactLong(logs, ends, afterWrite);
+        }
+    }
+
+    /* Writes the states of the shards that have few records, but many changes or bytes in them. */
+    private void compactLong(List<TopicPartition> logs, Map<TopicPartition, Long> ends, Runnable afterWrite) {
+        Set<TopicPartition> due = findLong(ends);
+        long start = System.nanoTime();
+        for (TopicPartition log : logs) {
+            Progress progress = progressByPartition.get(log.partition());
+            if (!closed && due.contains(log) && progress != null && start - progress.notBefore >= 0) {
+                write(log.partition(), progress);
+                afterWrite.run();
+            }
+        }
+        long now = System.nanoTime();
+        countAt = now + Math.min(LONGEST_PAUSE_NANOS, PAUSE_FACTOR * (now - start));
+    }
+
+    private Set<TopicPartition> findLong(Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, Long> markers = new HashMap<>();
+        progressByPartition.forEach(
+                (partition, progress) -> markers.put(new TopicPartition(layout.changes(), partition), progress.next));
+        try {
+            return tails.findLong(markers, ends);
+        } catch (RuntimeException failure) {
+            logFailure("the changes of " + layout.name() + " cannot be counted now", failure);
+            return Set.of();
         }
     }
 

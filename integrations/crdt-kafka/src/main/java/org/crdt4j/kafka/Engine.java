@@ -1,22 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.cache.Cache;
@@ -24,8 +27,13 @@ import org.crdt4j.spaces.cache.Cache;
 /** The clients and threads of an instance, which start and stop together. */
 final class Engine {
 
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final int RECEIPT_THREADS = 4;
     private static final long GRACE_MILLIS = 2_000;
+    private static final long CHECK_MILLIS = 100;
+
+    /* Closing gives up its optional work after an outage of this length. */
+    private static final Duration OUTAGE = Duration.ofSeconds(5);
 
     final TopicLayout layout;
 
@@ -40,12 +48,16 @@ final class Engine {
     final Compactor compactor;
     final Maintenance maintenance;
     final Alarm alarm;
+    final TimedOpening timedOpening;
 
     private final KafkaObjectsBuilder builder;
     private final ShardOpener opener;
     private final Admin admin;
     private final Producer<byte[], byte[]> producer;
     private final ExecutorService listeners;
+    private final Contact contact;
+    private final LastStates lastStates;
+    private final Thread keeper;
     private final List<Thread> threads;
 
     /* Completes futures, and so runs application code. Its threads end when idle. On two cores the common pool would start a
@@ -73,7 +85,8 @@ final class Engine {
             }
             classes = new TopicClasses(clients, layout, builder.codec());
             classes.admit();
-            follower = new Follower(clients, layout, this::openShards);
+            contact = new Contact(admin, layout.changes());
+            follower = new Follower(clients, layout, this::openShards, contact);
             undo.clear();
         } catch (KafkaException failure) {
             throw unusable(wanted, failure);
@@ -82,19 +95,28 @@ final class Engine {
         }
         String name = layout.name();
         listeners = Executors.newSingleThreadExecutor(task -> thread(task, name + "-listeners"));
-        ReplicaId instance = ReplicaId.of(TopicLayout.hashOf(builder.instance));
-        opener = new ShardOpener(clients, layout, producer, this::open, instance, this::wakeMaintenance, receipts);
-        var limits = new Cache.Limits(builder.idle, builder.openShards, builder.openBytes, layout.timeout());
-        shards = new Shards(opener, limits, follower::refreshAssignment, replaced);
+        var options = new ShardOpener.Options(
+                builder.instance,
+                builder.clockOfTimesToLive(),
+                topics.retention().isPresent(),
+                builder.heap);
+        opener = new ShardOpener(clients, layout, producer, this::open, options, this::wakeMaintenance, receipts);
+        MemoryBudget budget = builder.budget();
+        var limits = new Cache.Limits(builder.idle, builder.openShards, budget.encodedLimit, layout.timeout());
+        shards = new Shards(opener, limits, budget, follower::refreshAssignment, replaced);
+        timedOpening = new TimedOpening(
+                shards, contact, task -> thread(task, name + "-opening").start());
         stateWriter = new StateWriter(clients, layout, shards, admin, classes);
         Compactor.Rules rules = builder.rules(topics.retention());
         compactor = new Compactor(clients, layout, stateWriter, rules, builder.groupProtocol());
         alarm = new Alarm(clients, layout, shards, rules);
         var bundles = new BundleWriter(clients, layout.changes(), () -> wanted.changes() + "." + opener.instance());
-        maintenance = new Maintenance(shards, bundles, builder.isNamed);
+        maintenance = new Maintenance(shards, bundles, this::closeIdleClients, builder.isNamed);
+        lastStates = new LastStates(clients, layout, shards, stateWriter, rules);
+        keeper = thread(compactor, name + "-keeper");
         threads = List.of(
                 thread(follower, name + "-follower"),
-                thread(compactor, name + "-keeper"),
+                keeper,
                 thread(alarm, name + "-alarm"),
                 thread(maintenance, name + "-upkeep"));
     }
@@ -105,10 +127,10 @@ final class Engine {
             throw new KafkaObjectsException(
                     Reason.WRONG_TOPIC, weaknesses.get(0) + ", or take the risk with acceptWeakTopics()");
         }
-        weaknesses.forEach(each -> System.getLogger("org.crdt4j.kafka").log(Level.WARNING, each));
+        weaknesses.forEach(each -> LOGGER.log(Level.WARNING, each));
     }
 
-    private static KafkaObjectsException unusable(TopicLayout layout, KafkaException failure) {
+    static KafkaObjectsException unusable(TopicLayout layout, KafkaException failure) {
         Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
         return new KafkaObjectsException(
                 Reason.UNREACHABLE,
@@ -144,6 +166,11 @@ final class Engine {
         Clients.close(producer, Duration.ZERO);
     }
 
+    private void closeIdleClients() {
+        clients.closeIdleReaders(System.nanoTime());
+        stateWriter.producers.closeIdle(System.nanoTime());
+    }
+
     private void wakeMaintenance() {
         maintenance.wake();
     }
@@ -166,27 +193,61 @@ final class Engine {
                 follower.reloaded.get(),
                 follower.repaired.get(),
                 opener.displaced.get(),
-                alarm.overdue());
+                alarm.overdue(),
+                contact.unreachableFor());
+    }
+
+    /** Runs the {@link LastStates} until a time of {@link System#nanoTime}. All changes are confirmed by now, so a failure is only logged. */
+    void finish(long deadline) {
+        Thread finishing = thread(this::writeLastStates, layout.name() + "-closing");
+        finishing.start();
+        try {
+            do {
+                finishing.join(CHECK_MILLIS);
+            } while (finishing.isAlive()
+                    && System.nanoTime() - deadline < 0
+                    && contact.unreachableFor().compareTo(OUTAGE) < 0);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+        finishing.interrupt();
+    }
+
+    private void writeLastStates() {
+        try {
+            lastStates.expire();
+            Set<Integer> candidates = compactor.hasOtherMembers() ? Set.of() : lastStates.candidates();
+            if (!candidates.isEmpty()) {
+                compactor.close();
+                keeper.join(); // the two would fence each other
+                lastStates.write(candidates);
+            }
+        } catch (InterruptedException | ExecutionException | RuntimeException failure) {
+            LOGGER.log(Level.WARNING, "'" + layout.name() + "' is closed without its last expiry or states", failure);
+        }
     }
 
     /** Stops everything, and returns whether all changes were confirmed. The others never will be. */
     boolean stop() {
         boolean isInterrupted = Thread.interrupted(); // Kafka's clients would not close
+        shards.refuseUses();
         follower.close();
         compactor.close();
         alarm.close();
         maintenance.close();
         shards.all().forEach(shard -> shard.end(Shards.closed()));
         closeProducer();
+        long graceEnd = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(contact.isUnreachable() ? 0 : GRACE_MILLIS);
         for (Thread thread : threads) {
             try {
-                thread.join(GRACE_MILLIS);
+                TimeUnit.NANOSECONDS.timedJoin(thread, graceEnd - System.nanoTime());
                 thread.interrupt(); // it waits for a broker
                 thread.join(2L * Clients.ATTEMPT_MILLIS);
             } catch (InterruptedException interruption) {
                 isInterrupted = true;
             }
         }
+        stateWriter.producers.close();
         clients.close();
         closeAdmin();
         /* asked only now, since another thread may have been in the middle of a change */

@@ -30,6 +30,7 @@ final class Follower implements Runnable {
     private final Clients clients;
     private final TopicLayout layout;
     private final Supplier<List<Shard>> open;
+    private final Contact contact;
     private final Consumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Shard> followed = new HashMap<>();
     private final Semaphore changed = new Semaphore(0);
@@ -40,7 +41,8 @@ final class Follower implements Runnable {
     /* for tests, in which this thread sleeps for longer than changes are kept */
     volatile Runnable beforePoll = () -> {};
 
-    Follower(Clients clients, TopicLayout layout, Supplier<List<Shard>> open) {
+    Follower(Clients clients, TopicLayout layout, Supplier<List<Shard>> open, Contact contact) {
+        this.contact = contact;
         this.clients = clients;
         this.layout = layout;
         this.open = open;
@@ -64,6 +66,7 @@ final class Follower implements Runnable {
         while (!closed) {
             try {
                 updateAssignment();
+                contact.probe(followed.keySet());
                 if (followed.isEmpty()) {
                     awaitChange();
                 } else {

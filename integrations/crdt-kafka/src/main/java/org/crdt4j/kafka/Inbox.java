@@ -6,8 +6,11 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -17,13 +20,14 @@ import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Replay;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the records of a partition to a replica, and tracks the offset up to which all are applied. Thread-safe. */
 final class Inbox {
 
-    /* A change that the replica refuses, for example because its timestamp is in the future, is deferred and retried. No marker
+    /* A change that the replica refuses, for example because it builds on one that is missing, is deferred and retried. No marker
      * may pass a deferred change. */
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
@@ -45,13 +49,18 @@ final class Inbox {
     @SuppressWarnings("ArrayRecordComponent") // a carrier; these are never compared
     private record Deferred(long offset, byte @Nullable [] message) {}
 
+    final InstanceNames names = new InstanceNames();
+
     private final int partition;
     private final Replica replica;
-    private final Footprint footprint;
+    private final Consumer<byte[]> onMessage;
     private final Own own;
     private final Fencing fencing = new Fencing();
     private final OpenBundles bundles = new OpenBundles();
     private final List<Deferred> late = new ArrayList<>();
+    private final ChangeTimes times = new ChangeTimes();
+    private final Tail tail = new Tail(0);
+    private final AtomicBoolean hasWarnedOfForeignRecord = new AtomicBoolean();
     private long deferredSince;
     private long retryAt = System.nanoTime();
     private long position;
@@ -63,8 +72,8 @@ final class Inbox {
     private long refused;
     private boolean stopped;
 
-    Inbox(int partition, Replica replica, Footprint footprint, Own own) {
-        this.footprint = footprint;
+    Inbox(int partition, Replica replica, Consumer<byte[]> onMessage, Own own) {
+        this.onMessage = onMessage;
         this.partition = partition;
         this.replica = replica;
         this.own = own;
@@ -100,13 +109,25 @@ final class Inbox {
         }
     }
 
-    synchronized void take(ConsumerRecord<byte[], byte[]> record) {
+    void take(ConsumerRecord<byte[], byte[]> record) {
+        if (!takeIfOurs(record) && !hasWarnedOfForeignRecord.getAndSet(true)) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "record " + record.offset() + " in partition " + partition + " of " + record.topic()
+                            + " was written by another program, and is skipped");
+        }
+    }
+
+    /* Returns false for a record of another program. */
+    private synchronized boolean takeIfOurs(ConsumerRecord<byte[], byte[]> record) {
         if (stopped) {
-            return; // the next epoch reuses the event numbers of the changes here
+            return true; // the next epoch reuses the event numbers of the changes here
         }
         ChangeKey key = ChangeKey.parse(record.key());
         ReplicaId opener = key.identity();
+        boolean isOurs = true;
         if (opener != null) {
+            names.take(record.headers());
             fencing.add(new Epoch(record.offset(), opener, key.epochId()));
             if (record.value() == null || record.value().length == 0) {
                 earlierReleaseAt = record.offset();
@@ -118,11 +139,14 @@ final class Inbox {
             }
         } else if (key.kind() != ChangeKey.Kind.UNKNOWN) {
             takeChange(record, key);
-        } else if (record.key() != null) {
+        } else if (ChangeKey.mayBeOfLaterRelease(record.key(), fencing::isNewest)) {
             defer(record.offset(), null, "its key is not known here: update this instance");
-        } // one without a key was not written by this library
+        } else {
+            isOurs = false;
+        }
         leaderEpoch = record.leaderEpoch().orElse(leaderEpoch);
         moveTo(record.offset() + 1);
+        return isOurs;
     }
 
     private void displace() {
@@ -148,12 +172,15 @@ final class Inbox {
         if (!isValid) {
             return;
         }
+        tail.add(record, key);
+        if (identity == null) { // only the loading needs them
+            times.take(record.headers());
+        }
         if (key.epochId() == epochId) { // already applied; only now is it certain that it is not fenced
             if (bundle == null || bundle.isLast()) {
                 own.readBack(key.event(), bundle != null);
             }
         } else if (message != null) {
-            footprint.add(message.length);
             List<byte[]> messages = key.kind() == ChangeKey.Kind.PACK ? Pack.split(message) : List.of(message);
             if (messages == null) {
                 defer(record.offset(), null, "it is damaged");
@@ -164,6 +191,7 @@ final class Inbox {
     }
 
     private void receiveOrDefer(long offset, byte[] message) {
+        onMessage.accept(message);
         String reason = receive(message);
         if (reason != null) {
             defer(offset, message, reason);
@@ -178,7 +206,7 @@ final class Inbox {
 
     private Reaction receiveOrDisplace(byte[] message) {
         try {
-            return replica.receive(message);
+            return ReplicaHost.of(replica).log().replayOne(message); // a wrong clock must not hide confirmed changes
         } catch (DuplicateReplicaException twice) { // the epoch record of the other process was skipped
             displace();
             throw twice;
@@ -204,13 +232,36 @@ final class Inbox {
 
     /** Applies a part of the states. It must succeed, since the changes that it covers are not read. */
     synchronized void takeState(byte[] message) {
-        footprint.add(message.length);
+        onMessage.accept(message);
         String reason = receive(message);
         if (reason != null) {
             throw new KafkaObjectsException(
                     Reason.DATA_MISSING,
                     "the states of partition " + partition + " are incomplete, or cannot be read here: " + reason);
         }
+    }
+
+    /** Takes the record of a marker whose states are in the replica, the oldest first. An object that was empty in them has been so since. */
+    void takeMarker(ConsumerRecord<byte[], byte[]> record) {
+        names.take(record.headers());
+        ReplicaHost.of(replica)
+                .housekeeping()
+                .emptySince(record.timestamp(), Marker.parse(record).version());
+    }
+
+    /** Returns a time by which all changes that were loaded had been made, if one is known. */
+    synchronized OptionalLong madeBy() {
+        return times.madeBy();
+    }
+
+    /** Whether so many changes were read here that states are due, unless some were written meanwhile. */
+    synchronized boolean hasRead(long changes) {
+        return tail.reaches(changes);
+    }
+
+    /** Whether a record was read that only a later release may understand. */
+    synchronized boolean hasUnreadableRecord() {
+        return late.stream().anyMatch(each -> each.message == null);
     }
 
     /** Retries the deferred changes. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.CatchUp;
@@ -30,6 +32,7 @@ import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.replica.TypeConflict;
+import org.crdt4j.spaces.cache.SilentHolders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
 
+    private static final String RIGHTS_REMEDY =
+            "An instance answers only while it has the shard open, so let it read the counter"
+                    + " after a restart, or start an instance under that name";
+
     /* the shards that a thread uses within confirm */
     private static final ThreadLocal<@Nullable Set<Shard>> USED = new ThreadLocal<>();
 
@@ -60,6 +67,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     private final Engine engine;
     private final Shards shards;
     private final Map<Integer, OneShard> views = new ConcurrentHashMap<>();
+    private final SilentHolders silentHolders = new SilentHolders();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     KafkaObjects(KafkaObjectsBuilder builder) {
@@ -94,10 +102,27 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
             return use.apply(shard.replica);
         } finally {
             Set<Shard> noted = USED.get();
-            if (noted != null) {
-                noted.add(shard);
+            if (noted != null && noted.add(shard)) {
+                noted.removeIf(Shard::isClosedAndConfirmed); // a long batch would keep them in the heap
             }
-            shards.release(shard);
+            try {
+                if (!isInside(shard.replica)) {
+                    shard.measureHeapIfUrgent();
+                }
+            } finally {
+                shards.release(shard);
+            }
+        }
+    }
+
+    @InternalApi
+    @Override
+    protected void afterRightsTimedOut(String counter) {
+        Shard shard = shards.peek(layout.partitionOf(counter));
+        if (shard != null) {
+            silentHolders
+                    .warning(shard.replica, counter, shard.inbox.names::describe, RIGHTS_REMEDY)
+                    .ifPresent(warning -> System.getLogger("org.crdt4j.kafka").log(Level.WARNING, warning));
         }
     }
 
@@ -111,7 +136,8 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         if (layout.partitionOf(object) != layout.partitionOf(other)) {
             throw new IllegalArgumentException("'" + object + "' and '" + other
                     + "' are on different shards, and cannot be changed by one update: change them one after the"
-                    + " other, or have together(...) of the builder name what they share");
+                    + " other. together(...) of the builder can put them on one shard, but only in new topics:"
+                    + " changing it hides the stored objects, so move them with copyTo");
         }
     }
 
@@ -339,7 +365,8 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
-     * Waits until this instance has everything that the {@link #readToken} of another one stands for. Opens the shards.
+     * Waits until this instance has everything that the {@link #readToken} of another one stands for. Opens the shards, which may
+     * take longer than the timeout as long as the brokers answer.
      *
      * @return whether it arrived in time
      * @throws InterruptedException if the thread was interrupted
@@ -348,7 +375,10 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         long end = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
         check(token);
         for (Map.Entry<Integer, ReadToken> each : token.tokens.entrySet()) {
-            Shard shard = shards.acquire(each.getKey());
+            Shard shard = engine.timedOpening.acquire(each.getKey(), end);
+            if (shard == null) {
+                return false;
+            }
             try {
                 if (!shard.replica.await(each.getValue(), Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
                     return false;
@@ -374,15 +404,26 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     /** Like {@link #await(ShardToken, Duration)}, but does not block while it waits. Shards are opened before this method returns. */
     public CompletableFuture<Boolean> awaitAsync(ShardToken token, Duration timeout) {
         check(token);
+        long end = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
         CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
         for (Map.Entry<Integer, ReadToken> each : token.tokens.entrySet()) {
-            all = all.thenCombine(awaitAsync(each.getKey(), each.getValue(), timeout), Boolean::logicalAnd);
+            all = all.thenCombine(awaitAsync(each.getKey(), each.getValue(), timeout, end), Boolean::logicalAnd);
         }
         return all;
     }
 
-    private CompletableFuture<Boolean> awaitAsync(int partition, ReadToken token, Duration timeout) {
-        Shard shard = shards.acquire(partition);
+    private CompletableFuture<Boolean> awaitAsync(int partition, ReadToken token, Duration timeout, long end) {
+        Shard shard;
+        try {
+            shard = engine.timedOpening.acquire(partition, end);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+            throw new KafkaObjectsException(
+                    Reason.UNREACHABLE, "interrupted while opening shard " + partition, interruption);
+        }
+        if (shard == null) {
+            return CompletableFuture.completedFuture(false);
+        }
         try {
             return shard.replica.awaitAsync(token, timeout).whenComplete((seen, failure) -> shards.release(shard));
         } catch (RuntimeException failure) {
@@ -428,6 +469,9 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     /**
      * Waits until all changes of this instance are in the log, and closes it. Its handles throw from then on. Further calls do nothing.
      *
+     * <p>Unless other instances are known to run, it first writes the snapshots that are due, within the same timeout. If the topic of changes has a
+     * {@code retention.ms}, these are the snapshots of all shards that it has changed.
+     *
      * @throws KafkaObjectsException if no broker confirms the changes within the {@linkplain KafkaObjectsBuilder#patience timeout};
      *     they may be lost then
      */
@@ -436,11 +480,13 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         if (closed.getAndSet(true)) {
             return;
         }
-        boolean isIdle = shards.refuseUses();
+        boolean isIdle = shards.refuseApplication();
+        long deadline = System.nanoTime() + layout.timeout().toNanos();
         Exception cause = null;
         boolean isConfirmed;
         try {
             all(valid()).get(layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
+            engine.finish(deadline);
         } catch (ExecutionException | TimeoutException late) {
             cause = late;
         } catch (InterruptedException interruption) {
@@ -465,7 +511,6 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     /** Stops without waiting, as if the process were killed; for tests. */
     void kill() {
         closed.set(true);
-        shards.refuseUses();
         engine.stop();
     }
 

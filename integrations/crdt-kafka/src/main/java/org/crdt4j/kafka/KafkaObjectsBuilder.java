@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -16,6 +19,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.host.HostSettings;
+import org.jspecify.annotations.Nullable;
 
 /** Builds {@link KafkaObjects}; see {@link KafkaObjects#builder}. */
 public final class KafkaObjectsBuilder {
@@ -33,13 +37,17 @@ public final class KafkaObjectsBuilder {
     Duration statesEvery = Duration.ofMinutes(15);
     long statesAfter = 20_000;
     int openShards = 1_000;
-    long openBytes = Runtime.getRuntime().maxMemory() / 16;
+
     boolean isNamed;
     boolean acceptsWeakTopics;
+
+    /* tests lower it */
+    long heap = Runtime.getRuntime().maxMemory();
 
     private final String name;
     private final List<Consumer<ReplicaBuilder>> configurations = new ArrayList<>();
     private int shards = DEFAULT_SHARDS;
+    private OptionalLong openBytes = OptionalLong.empty();
     private UnaryOperator<String> together = object -> object;
     private Duration timeout = Duration.ofSeconds(30);
 
@@ -54,7 +62,8 @@ public final class KafkaObjectsBuilder {
 
     /**
      * Sets the name of this process. It must be unique among running processes and stable across restarts, like the name of a
-     * pod in a StatefulSet. By default each start is a new instance, which adds an entry to every object that it changes.
+     * pod in a StatefulSet. By default each start is a new instance, which adds an entry to every object that it changes, and
+     * about 21 characters to the read token of each such shard.
      *
      * @param newInstance the name
      */
@@ -89,8 +98,7 @@ public final class KafkaObjectsBuilder {
      * Drops the traces of removed data after some time, in every shard; see {@link ReplicaBuilder#forgetAfter}. By default they stay. To hear of
      * changes that come later, call {@code replicas(replica -> replica.onLateChange(listener))}.
      *
-     * <p>An open shard drops old traces when its snapshot is written. An empty object is dropped only if its shard stays open for the
-     * {@link ReplicaBuilder#retention retention}, which is set through {@link #replicas}.
+     * <p>A shard drops old traces and deleted objects when it is opened, while it is open, and before its snapshot is written.
      *
      * @param time longer than an instance can be cut off from the brokers; the same at all instances
      */
@@ -120,8 +128,8 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets the partitioning key. Objects with equal keys are on the same shard, so one update can change them together. It can
-     * never be changed. By default the key is the whole name.
+     * Sets the partitioning key. Objects with equal keys are on the same shard, so one update can change them together. Stored
+     * objects read as empty if it is added or changed later, so that needs a {@linkplain KafkaObjects#copyTo copy}. By default the key is the whole name.
      *
      * <pre>{@code
      * builder.together(object -> object.split("/")[1]); // "order/17/items" and "order/17/total"
@@ -145,21 +153,25 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets the maximum total size of the open shards, by default a sixteenth of the maximum heap. Beyond that, the least
-     * recently used shards are closed. A single shard is opened whatever its size.
+     * Sets the maximum total size of the open shards. Beyond that, the least recently used shards are closed. A single shard is opened
+     * whatever its size.
      *
-     * @param most the size of their encoded states; on the heap they take 8 to 12 times as much, and more if the codec compresses
+     * <p>By default it is a sixteenth of the maximum heap, and the heap that the shards take is limited too: to two thirds of the maximum, or
+     * less if that would not leave 32 MiB. This setting replaces both limits. Use it if the application or another instance needs much of the heap.
+     *
+     * @param most the size of their encoded states; on the heap they take 4 to 22 times as much, and more if the codec compresses
      */
     public KafkaObjectsBuilder openBytes(long most) {
         if (most < 1) {
             throw new IllegalArgumentException("openBytes must be 1 or more, not " + most);
         }
-        openBytes = most;
+        openBytes = OptionalLong.of(most);
         return this;
     }
 
     /**
-     * Sets the idle time after which a shard is closed, 5 minutes by default.
+     * Sets the idle time after which a shard is closed, 5 minutes by default. A shard in which this instance has rights of a bounded counter
+     * stays open until its room is needed, so that other instances can get them.
      *
      * @param newIdle the time
      */
@@ -170,7 +182,7 @@ public final class KafkaObjectsBuilder {
 
     /**
      * Sets when the states of a shard are written, from which others load it. By default: after 20,000 changes, or after
-     * 15 minutes if there are any.
+     * 15 minutes if there are any. Once the changes have 4 MB, each 200 bytes of them count as a change too.
      *
      * @param changes the number of changes
      * @param interval should be much shorter than the {@linkplain #keepChanges retention}
@@ -233,6 +245,16 @@ public final class KafkaObjectsBuilder {
         return number;
     }
 
+    MemoryBudget budget() {
+        return openBytes.isPresent() ? MemoryBudget.ofEncodedBytes(openBytes.getAsLong()) : MemoryBudget.ofHeap(heap);
+    }
+
+    @Nullable
+    Clock clockOfTimesToLive() {
+        ReplicaBuilder replicas = replica(name);
+        return HostSettings.timesToLive(replicas).isEmpty() ? null : HostSettings.clock(replicas);
+    }
+
     TopicLayout layout() {
         return new TopicLayout(name, shards, together, timeout, 0);
     }
@@ -254,6 +276,22 @@ public final class KafkaObjectsBuilder {
         ReplicaBuilder builder = Replica.builder(shard);
         configurations.forEach(each -> each.accept(builder));
         return HostSettings.hosted(builder);
+    }
+
+    /**
+     * Lets the shards that are refused with {@link KafkaObjectsException.Reason#DATA_MISSING} go on from their last snapshots. <b>The missing
+     * changes are lost for good</b>, so prefer a backup. Stop all instances first, and call this once, with their settings. It reads every shard,
+     * and leaves the intact ones as they are.
+     *
+     * <p>The changes that are still in the topic are kept, unless one of them follows a missing change of its writer or builds on one. Then they
+     * are lost too, which the log says. Earlier read tokens of these shards are no longer valid, and stock whose sale is lost can be sold again.
+     *
+     * @return the numbers of the shards that were refused
+     * @throws KafkaObjectsException if no broker answers, a snapshot is damaged, or such a shard has a record that a later release may have written
+     */
+    public Set<Integer> skipMissingChanges() {
+        ClientVersion.check();
+        return MissingChanges.skip(this);
     }
 
     /**

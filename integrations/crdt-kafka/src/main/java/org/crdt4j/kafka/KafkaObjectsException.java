@@ -40,6 +40,11 @@ public final class KafkaObjectsException extends RuntimeException {
         this.reason = reason;
     }
 
+    /** Returns the same failure for another thread. */
+    KafkaObjectsException copy() {
+        return new KafkaObjectsException(reason, String.valueOf(getMessage()), getCause());
+    }
+
     /** {@return what is wrong, for code that decides by it} */
     public Reason reason() {
         return reason;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.time.Duration;
 import java.util.Set;
 
 /**
@@ -20,6 +21,8 @@ import java.util.Set;
  * @param displaced how often another process opened a shard under the name of this instance: give each process a unique name
  * @param overdue the shards with a change that no states cover after half the retention; each instance checks all. Alert on it: the
  *     topic of changes grows or, if it has its own retention, loses changes that no states cover
+ * @param unreachableFor for how long a broker of the open shards has not answered, so that reads may be out of date; zero if all answer
+ *     within a second
  */
 public record KafkaStats(
         int openShards,
@@ -33,4 +36,36 @@ public record KafkaStats(
         long reloaded,
         long repaired,
         long displaced,
-        Set<Integer> overdue) {}
+        Set<Integer> overdue,
+        Duration unreachableFor) {
+
+    /** Creates the counters of an instance whose brokers answer. */
+    public KafkaStats(
+            int openShards,
+            long openBytes,
+            long opened,
+            long unconfirmed,
+            long late,
+            long bundles,
+            long statesWritten,
+            long statesFailed,
+            long reloaded,
+            long repaired,
+            long displaced,
+            Set<Integer> overdue) {
+        this(
+                openShards,
+                openBytes,
+                opened,
+                unconfirmed,
+                late,
+                bundles,
+                statesWritten,
+                statesFailed,
+                reloaded,
+                repaired,
+                displaced,
+                overdue,
+                Duration.ZERO);
+    }
+}

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -38,9 +39,9 @@ final class LogReader {
 
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /* The last marker is among the last records, unless a writer died during a long increment. */
+    /* The last marker is among the last records, unless notes of epochs follow it, or a writer died during a long increment. */
     private static final int FIRST_WINDOW = 4;
-    private static final int WINDOW_GROWTH = 32;
+    private static final int WINDOW_GROWTH = 4;
 
     private final Consumer<byte[], byte[]> consumer;
     private final TopicPartition changes;
@@ -50,8 +51,10 @@ final class LogReader {
     private long firstState;
     private long firstChange;
     private final long timeoutNanos;
-    private final Runnable beforePoll;
+    private final Runnable step;
     private long waitedNanos;
+    private final EpochNotes notes;
+    private boolean skipsMissingChanges;
 
     /* a marker that was written before there were states */
     private @Nullable StoredMarker beginning;
@@ -60,14 +63,20 @@ final class LogReader {
         this(consumer, layout, partition, () -> {});
     }
 
-    LogReader(Consumer<byte[], byte[]> consumer, TopicLayout layout, int partition, Runnable beforePoll) {
-        this.beforePoll = beforePoll;
+    LogReader(Consumer<byte[], byte[]> consumer, TopicLayout layout, int partition, Runnable step) {
+        this.step = step;
         this.consumer = consumer;
         this.changes = new TopicPartition(layout.changes(), partition);
         this.states = new TopicPartition(layout.states(), partition);
         this.shards = layout.shards();
         this.topicIds = layout.topicIds();
+        this.notes = new EpochNotes(topicIds);
         this.timeoutNanos = layout.timeout().toNanos();
+    }
+
+    /** Makes this reader go on at the first change that is left, even if earlier ones are in no states. */
+    void skipMissingChanges() {
+        skipsMissingChanges = true;
     }
 
     /** A marker and its offset, which is -1 if none was written yet. */
@@ -76,7 +85,10 @@ final class LogReader {
     /* Both topics stay assigned: a new topic makes a consumer request metadata, which it does at most every 100 ms. */
     private void read(TopicPartition from, long offset, int leaderEpoch) {
         List<TopicPartition> both = List.of(states, changes);
-        consumer.assign(both);
+        boolean isNew = !consumer.assignment().equals(Set.copyOf(both));
+        if (isNew) { // the client logs each assignment and each seek
+            consumer.assign(both);
+        }
         for (TopicPartition each : both) {
             if (each.equals(from)) {
                 consumer.resume(List.of(each));
@@ -84,13 +96,15 @@ final class LogReader {
                 consumer.seek(each, new OffsetAndMetadata(offset, known, ""));
             } else {
                 consumer.pause(List.of(each));
-                consumer.seek(each, 0);
+                if (isNew) {
+                    consumer.seek(each, 0);
+                }
             }
         }
     }
 
     private ConsumerRecords<byte[], byte[]> poll() {
-        beforePoll.run();
+        step.run();
         long start = System.nanoTime();
         ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
         waitedNanos = records.isEmpty() ? waitedNanos + System.nanoTime() - start : 0;
@@ -127,15 +141,17 @@ final class LogReader {
                 return best;
             }
             if (start == firstState) {
-                if (firstChange > 0) {
+                Marker none = advance(Marker.none(shards));
+                if (none == null) {
                     throw new KafkaObjectsException(
                             Reason.DATA_MISSING,
                             "the changes before offset " + firstChange + " of " + changes
                                     + " were deleted, and no states cover"
-                                    + " them. Restore both topics from a backup, and give the changes a longer retention");
+                                    + " them. Restore both topics from a backup, or go on from the last snapshot with"
+                                    + " skipMissingChanges() of the builder. Then give the changes a longer retention");
                 }
                 StoredMarker first = beginning;
-                return first == null ? new StoredMarker(-1, Marker.none(shards)) : first;
+                return new StoredMarker(first == null ? -1 : first.offset, none);
             }
         }
     }
@@ -147,7 +163,8 @@ final class LogReader {
             if (!markers.isEmpty() && markers.get(markers.size() - 1).offset + 1 == record.offset()) {
                 followed.add(record.offset() - 1);
             }
-            if (record.key() != null) {
+            notes.take(record);
+            if (Marker.isMarker(record)) {
                 markers.add(new StoredMarker(record.offset(), check(Marker.parse(record))));
             }
         });
@@ -159,11 +176,18 @@ final class LogReader {
                 beginning = stored;
             } else if (isCopy(stored, !followed.contains(stored.offset))) {
                 best = new StoredMarker(stored.offset, marker.inCopy(firstChange));
-            } else if (marker.next() >= firstChange && marker.base() >= firstState) {
-                best = stored;
+            } else if (marker.base() >= firstState) {
+                Marker advanced = advance(marker);
+                best = advanced == null ? best : new StoredMarker(stored.offset, advanced);
             }
         }
         return best;
+    }
+
+    /* Returns null if changes after the marker may have been deleted. */
+    private @Nullable Marker advance(Marker marker) {
+        Marker advanced = notes.advance(marker, firstChange);
+        return advanced == null && skipsMissingChanges ? marker.at(firstChange, marker.epochIds()) : advanced;
     }
 
     /** Returns the value of the last record of some kind in the topic of states, or null if there is none. */
@@ -257,20 +281,27 @@ final class LogReader {
         return marker.inCopy(firstChange);
     }
 
-    /* Joins some bundles between two offsets, and returns their size. */
+    /* Joins some bundles between an offset and a marker, and returns their size. */
     private long join(Inbox inbox, long start, long end, LongPredicate isWanted) {
         OpenBundles bundles = new OpenBundles();
         long[] bytes = new long[1];
-        readStates(start, end, record -> {
+        /* There may be thousands of markers, so only one is kept for each doubling of the age. */
+        Map<Integer, ConsumerRecord<byte[], byte[]>> markers = new TreeMap<>();
+        long now = System.currentTimeMillis();
+        readStates(start, end + 1, record -> {
             Bundle bundle = Bundle.of(record.headers());
             if (bundle != null && isWanted.test(bundle.id())) {
                 byte[] message = bundles.take(record, bundle, true).message();
                 if (message != null) {
                     inbox.takeState(message);
                     bytes[0] += message.length;
+                    step.run();
                 }
+            } else if (Marker.isMarker(record)) {
+                markers.put(Long.numberOfLeadingZeros(Math.max(0, now - record.timestamp())), record);
             }
         });
+        markers.values().forEach(inbox::takeMarker);
         return bytes[0];
     }
 
@@ -283,7 +314,7 @@ final class LogReader {
             if (bundle != null && bundle.isLast()) {
                 unmarked.clear();
                 unmarked.add(bundle.id());
-            } else if (record.key() != null) {
+            } else if (Marker.isMarker(record)) {
                 Marker marker = Marker.parse(record);
                 if (marker.hasStates() && marker.incrementBytes() == 0) {
                     ids.clear();
@@ -313,7 +344,10 @@ final class LogReader {
                 if (isChecked) {
                     ConsumerRecords<byte[], byte[]> records = poll();
                     records.forEach(gaps::take);
-                    records.forEach(inbox::take);
+                    for (ConsumerRecord<byte[], byte[]> record : records) {
+                        inbox.take(record);
+                        step.run();
+                    }
                     OffsetAndMetadata next = records.nextOffsets().get(changes);
                     if (next != null) {
                         inbox.advanceTo(next);
@@ -335,6 +369,9 @@ final class LogReader {
             }
         }
         inbox.retry();
+        if (skipsMissingChanges) {
+            return isTruncated;
+        }
         if (gaps.exist() || (marker.isCopy() && inbox.late() > 0) || (mustNotSkip && inbox.hasSkippedEvents())) {
             throw incomplete(changes, "lacks changes that no states cover");
         }

@@ -6,32 +6,37 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.spaces.cache.LifeCycle;
 
 /**
- * Background work: writes bundles for shards that are behind, reopens displaced shards, evicts idle ones, and collects empty
- * objects. Runs in its own thread.
+ * Background work: writes bundles for shards that are behind, reopens displaced shards, evicts idle ones, closes idle clients,
+ * and runs the {@link ShardUpkeep}. Runs in its own thread.
  */
 final class Maintenance implements Runnable {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final long PAUSE_MILLIS = 200;
     private static final long EXPIRE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long COLLECT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Shards shards;
     private final BundleWriter writer;
+    private final Runnable closeIdleClients;
     private final boolean hadEarlierProcess;
     private volatile boolean closed;
     private final Semaphore wanted = new Semaphore(0);
     private long expiredAt = System.nanoTime();
+    private long forgottenAt = System.nanoTime();
     private long collectedAt = System.nanoTime();
     private boolean failing;
     final AtomicLong bundles = new AtomicLong();
 
-    Maintenance(Shards shards, BundleWriter writer, boolean hadEarlierProcess) {
+    Maintenance(Shards shards, BundleWriter writer, Runnable closeIdleClients, boolean hadEarlierProcess) {
         this.hadEarlierProcess = hadEarlierProcess;
         this.shards = shards;
         this.writer = writer;
+        this.closeIdleClients = closeIdleClients;
     }
 
     void wake() {
@@ -58,7 +63,9 @@ final class Maintenance implements Runnable {
             attempt("a shard cannot be opened again", shards::reopenStale);
             attempt("shards cannot be closed", shards::trim);
             expire();
+            forget();
             collect();
+            attempt("idle clients cannot be closed", closeIdleClients);
             await(isDone);
         }
         writer.close();
@@ -76,21 +83,23 @@ final class Maintenance implements Runnable {
     private void expire() {
         if (System.nanoTime() - expiredAt > EXPIRE_NANOS) {
             expiredAt = System.nanoTime();
-            for (Shard shard : shards.all()) {
-                if (!closed && !shard.isStale() && !shard.hasStopped()) {
-                    attempt("what has expired cannot be removed", shard.replica::expire);
-                }
-            }
+            shards.forEachWritable(shard -> attempt("what has expired cannot be removed", shard.replica::expire));
         }
     }
 
-    /* Making a digest collects empty objects; with gossip that happens regularly anyway. */
+    private void forget() {
+        if (System.nanoTime() - forgottenAt > FORGET_NANOS) {
+            forgottenAt = System.nanoTime();
+            shards.forEachWritable(shard -> attempt("old traces cannot be dropped", shard.upkeep::runAll));
+        }
+    }
+
+    /* This also finds the empty objects of the types that do not report their emptiness at once. */
     private void collect() {
         if (System.nanoTime() - collectedAt > COLLECT_NANOS) {
             collectedAt = System.nanoTime();
-            for (Shard shard : shards.all()) {
-                attempt("empty objects cannot be dropped", shard.replica::digest);
-            }
+            shards.forEachWritable(shard ->
+                    attempt("empty objects cannot be dropped", () -> LifeCycle.dropEmptyObjects(shard.replica)));
         }
     }
 

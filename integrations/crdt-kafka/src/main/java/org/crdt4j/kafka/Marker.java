@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
@@ -39,6 +41,9 @@ record Marker(
         boolean isCopy) {
 
     private static final int FORMAT = 1;
+
+    /* A later format keeps this key, so a record with another one is from another program. */
+    private static final byte[] KEY = {'m'};
 
     private static final WireFormat<Marker> WIRE = new WireFormat<>() {
         @Override
@@ -96,6 +101,11 @@ record Marker(
                 shards, firstChange, -1, epochIds, base, baseBytes, incrementBytes, version, Stamp.NONE, true);
     }
 
+    /** Returns a marker of the same states at a later offset. */
+    Marker at(long offset, Map<ReplicaId, Integer> epochIdsThere) {
+        return new Marker(shards, offset, -1, epochIdsThere, base, baseBytes, incrementBytes, version, stamp, isCopy);
+    }
+
     /** Returns the size of all its states. */
     long bytes() {
         return baseBytes + incrementBytes;
@@ -112,6 +122,18 @@ record Marker(
 
     byte[] toBytes() {
         return Codec.standard().encode(WIRE, this);
+    }
+
+    ProducerRecord<byte[], byte[]> toRecord(TopicLayout layout, int partition) {
+        var record = new ProducerRecord<>(layout.states(), partition, KEY, toBytes());
+        if (!stamp.equals(Stamp.NONE)) {
+            stamp.addTo(record.headers());
+        }
+        return record;
+    }
+
+    static boolean isMarker(ConsumerRecord<byte[], byte[]> record) {
+        return Arrays.equals(record.key(), KEY);
     }
 
     static Marker parse(ConsumerRecord<byte[], byte[]> record) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,6 +40,10 @@ final class Outbox {
     private final Replica replica;
     private final ReplicaId identity;
     private final int epochId;
+
+    /* null unless objects have a time to live */
+    private final @Nullable Clock clock;
+
     private final Runnable wakeWriter;
     private final Confirmations confirmations;
 
@@ -67,6 +72,7 @@ final class Outbox {
             Producer<byte[], byte[]> producer,
             Replica replica,
             int epochId,
+            @Nullable Clock clock,
             Runnable wakeWriter,
             Executor receipts) {
         this.partition = partition;
@@ -75,6 +81,7 @@ final class Outbox {
         this.replica = replica;
         this.identity = replica.id();
         this.epochId = epochId;
+        this.clock = clock;
         this.wakeWriter = wakeWriter;
         taken = replica.version().get(identity);
         confirmations = new Confirmations(taken, receipts);
@@ -137,8 +144,11 @@ final class Outbox {
         }
         unacknowledged++;
         try {
-            var unused = producer.send(
-                    new ProducerRecord<>(topic, partition, key, value), (metadata, failure) -> acknowledged(failure));
+            var record = new ProducerRecord<>(topic, partition, key, value);
+            if (clock != null) {
+                ChangeTimes.addTo(record.headers(), clock);
+            }
+            var unused = producer.send(record, (metadata, failure) -> acknowledged(failure));
         } catch (RuntimeException refusal) { // as when this thread is interrupted
             acknowledged(refusal);
         }

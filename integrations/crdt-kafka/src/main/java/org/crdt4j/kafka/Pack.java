@@ -47,6 +47,16 @@ final class Pack {
         return value;
     }
 
+    /** Returns the number of messages in a record's value. */
+    static int count(byte[] value) {
+        ByteBuffer bytes = ByteBuffer.wrap(value);
+        int count = 0;
+        for (int at = 0; at + Short.BYTES < value.length; at += Short.BYTES + Short.toUnsignedInt(bytes.getShort(at))) {
+            count++;
+        }
+        return count;
+    }
+
     /** Returns the messages in a record's value, or null if it is malformed. */
     static @Nullable List<byte[]> split(byte[] value) {
         List<byte[]> messages = new ArrayList<>();

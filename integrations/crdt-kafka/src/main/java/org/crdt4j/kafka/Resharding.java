@@ -46,7 +46,7 @@ final class Resharding {
                 try {
                     copy(shard);
                 } finally {
-                    source.shards.release(shard);
+                    source.shards.releaseIdle(shard); // the target needs the heap
                 }
             }
         } catch (ExecutionException | TimeoutException failure) {

@@ -7,9 +7,9 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Cached;
+import org.crdt4j.spaces.cache.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /** An open shard: a replica that reads and writes one partition of the topic of changes. */
@@ -20,44 +20,90 @@ final class Shard extends Cached implements Inbox.Own {
     final int partition;
     final Replica replica;
     final Inbox inbox;
-    final Footprint footprint = new Footprint();
+    final Footprint footprint;
+    final ShardUpkeep upkeep;
 
     private final Consumer<Shard> onDisplaced;
-    private final Runnable onClosed;
+    private final Consumer<Shard> onClosed;
     private volatile @Nullable Outbox outbox;
     private volatile boolean displaced;
     private volatile boolean abandoned;
+    private volatile boolean closed;
+    private volatile boolean hasWritten;
+    private volatile long countedBytes;
 
     /* whether the follower was told of it */
     volatile boolean isAnnounced;
 
-    Shard(Cache<?, ?> cache, int partition, Replica replica, Consumer<Shard> onDisplaced, Runnable onClosed) {
+    Shard(
+            Cache<?, ?> cache,
+            int partition,
+            Replica replica,
+            MemoryBudget budget,
+            Consumer<Shard> onDisplaced,
+            Consumer<Shard> onClosed) {
         super(cache);
         this.partition = partition;
         this.replica = replica;
         this.onDisplaced = onDisplaced;
         this.onClosed = onClosed;
-        this.inbox = new Inbox(partition, replica, footprint, this);
+        this.footprint = new Footprint(replica, budget);
+        this.inbox = new Inbox(partition, replica, footprint::add, this);
+        this.upkeep = new ShardUpkeep(replica, inbox, this::outbox);
     }
 
     /** Tells the cache the bound of the size. Not done for each change, since the bound overstates what replaces each other. */
     void count() {
-        resize(footprint.bytes());
+        account(footprint.bytes());
     }
 
     /** Like {@link #count}, after the bound was corrected. Takes the lock of the replica. */
     void measure() {
-        resize(footprint.measure(replica));
+        account(footprint.measure());
     }
 
-    /**
-     * Drops the traces of data that was removed long ago, if the application has chosen to forget.
-     *
-     * @param mayWrite whether this instance records the age of traces, which is a change of the shard
-     */
-    void forget(boolean mayWrite) {
-        if (inbox.isComplete()) {
-            ReplicaHost.of(replica).housekeeping().forget(mayWrite);
+    /** Tells the cache the present heap. Takes the lock of the replica. */
+    void measureHeap() {
+        footprint.measureHeap();
+        account(countedBytes);
+    }
+
+    /** Must follow each use and each step of the loading. */
+    void measureHeapIfUrgent() {
+        footprint.countKeptReads();
+        if (footprint.isMeasurementUrgent()) {
+            measureHeap();
+        }
+    }
+
+    private void account(long encodedBytes) {
+        countedBytes = encodedBytes;
+        resize(footprint.weight(encodedBytes));
+    }
+
+    /** Whether it can still make changes that reach the log. */
+    boolean isWritable() {
+        return !closed && !isStale() && !hasStopped();
+    }
+
+    boolean hasWritten() {
+        return hasWritten;
+    }
+
+    /** Whether it was closed with all its changes in the log. */
+    boolean isClosedAndConfirmed() {
+        return closed && outbox().isConfirmed();
+    }
+
+    @Override
+    protected boolean staysWhenIdle() {
+        return LifeCycle.hasOwnRights(replica);
+    }
+
+    @Override
+    protected void beforeUnloading() {
+        if (isWritable()) {
+            upkeep.expireAndForget();
         }
     }
 
@@ -92,6 +138,8 @@ final class Shard extends Cached implements Inbox.Own {
 
     @Override
     protected void close() {
+        closed = true;
+        footprint.close();
         end(replica.storageFailure()
                 .map(failure -> new KafkaObjectsException(
                         Reason.CLOSED,
@@ -99,14 +147,17 @@ final class Shard extends Cached implements Inbox.Own {
                                 + failure))
                 .orElseGet(Shards::closed));
         replica.close();
-        onClosed.run();
+        onClosed.accept(this);
     }
 
     /** Starts writing local changes to the log. */
     void begin(Outbox opened) {
         outbox = opened;
         replica.onLocalEvent(event -> {
-            footprint.add(event.message().length);
+            if (!hasWritten) {
+                hasWritten = true;
+            }
+            footprint.add(event.message());
             opened.take(event);
         });
     }

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.Producer;
@@ -17,6 +20,7 @@ import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Cache;
+import org.jspecify.annotations.Nullable;
 
 /** Opens shards: loads the stored data and begins an epoch under the identity of this instance. Thread-safe. */
 final class ShardOpener {
@@ -24,10 +28,23 @@ final class ShardOpener {
     /* the value of an epoch record; 0.2.0 ignores it, and leaves it empty */
     private static final byte[] RELEASE = {3};
 
+    /**
+     * The settings that concern the opening.
+     *
+     * @param instance the name of this instance
+     * @param clock the clock of the replicas; null unless objects have a time to live
+     * @param hasRetention whether the brokers delete changes by their age
+     * @param heap the maximum heap of the process
+     */
+    record Options(String instance, @Nullable Clock clock, boolean hasRetention, long heap) {}
+
     private final Clients clients;
     private final TopicLayout layout;
     private final Producer<byte[], byte[]> producer;
     private final IntFunction<Replica> replicas;
+    private final Options options;
+    private final LoadTurns turns;
+    private final SettingsCheck settingsCheck;
     private volatile ReplicaId instance;
     private final Runnable wakeWriter;
     private final Executor receipts;
@@ -38,7 +55,7 @@ final class ShardOpener {
             TopicLayout layout,
             Producer<byte[], byte[]> producer,
             IntFunction<Replica> replicas,
-            ReplicaId instance,
+            Options options,
             Runnable wakeWriter,
             Executor receipts) {
         this.receipts = receipts;
@@ -46,7 +63,10 @@ final class ShardOpener {
         this.layout = layout;
         this.producer = producer;
         this.replicas = replicas;
-        this.instance = instance;
+        this.options = options;
+        this.turns = new LoadTurns(options.heap);
+        this.settingsCheck = new SettingsCheck(layout);
+        this.instance = InstanceNames.identityOf(options.instance);
         this.wakeWriter = wakeWriter;
     }
 
@@ -68,15 +88,20 @@ final class ShardOpener {
     }
 
     /** Returns an empty shard, to be opened. */
-    Shard create(Cache<?, ?> cache, int partition, Runnable onClosed) {
-        return new Shard(cache, partition, replicas.apply(partition), this::leave, onClosed);
+    Shard create(Cache<?, ?> cache, int partition, MemoryBudget budget, Consumer<Shard> onClosed) {
+        return new Shard(cache, partition, replicas.apply(partition), budget, this::leave, onClosed);
     }
 
-    /** Opens a shard. The callback runs before each poll, and can delay or abort the loading. */
-    void open(Shard shard, Runnable beforePoll) {
+    /**
+     * Opens a shard.
+     *
+     * @param step runs between the steps of the loading, and can delay or abort it
+     * @param isOldest whether other loads may be waiting for this one
+     */
+    void open(Shard shard, Runnable step, BooleanSupplier isOldest) {
         int partition = shard.partition;
         try {
-            load(shard, beforePoll);
+            load(shard, step, isOldest);
         } catch (KafkaException failure) {
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
@@ -92,6 +117,7 @@ final class ShardOpener {
             Marker marker = reader.load(shard.inbox);
             shard.footprint.settle();
             shard.inbox.begin(marker);
+            shard.upkeep.setNewestMarker(marker);
             try {
                 boolean isTruncated = reader.readChanges(
                         shard.inbox,
@@ -104,13 +130,20 @@ final class ShardOpener {
         }
     }
 
-    private void load(Shard shard, Runnable beforePoll) {
+    private void load(Shard shard, Runnable step, BooleanSupplier isOldest) {
         Replica replica = shard.replica;
         Inbox inbox = shard.inbox;
         Epoch epoch = beginEpoch(shard.partition, instance);
-        Optional<VersionVector> truncatedSince = clients.reading(
-                consumer -> read(new LogReader(consumer, layout, shard.partition, beforePoll), shard, epoch));
-        beforePoll.run();
+        /* The turn follows the epoch, so that a partition without a leader takes none. */
+        BooleanSupplier needsNoTurn = () -> {
+            step.run();
+            return isOldest.getAsBoolean();
+        };
+        Optional<VersionVector> truncatedSince = turns.run(
+                needsNoTurn,
+                () -> clients.reading(
+                        consumer -> read(new LogReader(consumer, layout, shard.partition, step), shard, epoch)));
+        step.run();
         /* Everything written under the identity has been read, and later writes of its earlier epochs are fenced. A new identity
          * is needed if a change was not applied or may have been truncated, or if another process began a newer epoch. */
         Epoch valid = epoch;
@@ -122,16 +155,23 @@ final class ShardOpener {
         }
         inbox.setEpoch(valid);
         ReplicaHost.of(replica).log().loaded(Long.MAX_VALUE);
-        Outbox outbox =
-                new Outbox(shard.partition, layout.changes(), producer, replica, valid.id(), wakeWriter, receipts);
+        Outbox outbox = new Outbox(
+                shard.partition, layout.changes(), producer, replica, valid.id(), options.clock, wakeWriter, receipts);
         shard.begin(outbox);
         truncatedSince.ifPresent(outbox::repair);
+        shard.upkeep.afterLoad();
+        settingsCheck.check(shard.partition, replica);
     }
 
     /* Returns when the epoch record is in the log. */
     private Epoch beginEpoch(int partition, ReplicaId identity) {
         int epochId = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
         var record = new ProducerRecord<>(layout.changes(), partition, ChangeKey.ofEpoch(identity, epochId), RELEASE);
-        return new Epoch(clients.write(producer, record), identity, epochId);
+        InstanceNames.addTo(record.headers(), options.instance);
+        Epoch epoch = new Epoch(clients.write(producer, record), identity, epochId);
+        if (options.hasRetention && layout.topicIds() != 0) {
+            clients.write(producer, EpochNotes.recordOf(layout, partition, epoch));
+        }
+        return epoch;
     }
 }

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
@@ -17,12 +22,18 @@ import org.jspecify.annotations.Nullable;
 /** The open shards: a {@link Cache} that loads with the {@link ShardOpener} and counts their {@link Footprint}s. Thread-safe. */
 final class Shards {
 
+    /* A measurement visits the whole shard, so its cost is a constant for each change only after some growth. */
+    private static final double LEAST_GROWTH_TO_MEASURE = 0.125;
+
     private final ShardOpener opener;
+    private final MemoryBudget budget;
     private final Cache.Limits limits;
     private final Cache<Integer, Shard> cache;
     private final List<Shard> opening = new CopyOnWriteArrayList<>();
     private final Runnable changed;
     private final BiConsumer<Replica, Replica> replaced;
+    private final Set<Integer> writtenAndClosed = ConcurrentHashMap.newKeySet();
+    private volatile boolean refusesApplication;
     private volatile boolean closed;
     final AtomicLong opened = new AtomicLong();
 
@@ -35,9 +46,15 @@ final class Shards {
      * @param changed called when a shard was opened or closed
      * @param replaced called with the replica of a displaced shard and its successor
      */
-    Shards(ShardOpener opener, Cache.Limits limits, Runnable changed, BiConsumer<Replica, Replica> replaced) {
+    Shards(
+            ShardOpener opener,
+            Cache.Limits limits,
+            MemoryBudget budget,
+            Runnable changed,
+            BiConsumer<Replica, Replica> replaced) {
         this.opener = opener;
         this.limits = limits;
+        this.budget = budget;
         this.changed = changed;
         this.replaced = replaced;
         this.cache = new Cache<>(limits, new Source());
@@ -48,7 +65,12 @@ final class Shards {
         @Override
         public Shard create(Integer partition) {
             all().forEach(Shard::count);
-            return opener.create(cache, partition, changed);
+            return opener.create(cache, partition, budget, shard -> {
+                if (shard.hasWritten()) {
+                    writtenAndClosed.add(partition);
+                }
+                changed.run();
+            });
         }
 
         /* The size of a shard is unknown until it is loaded, so others are closed as it grows. */
@@ -57,19 +79,27 @@ final class Shards {
             opening.add(shard);
             try {
                 beforeReading.accept(shard);
-                opener.open(shard, () -> {
-                    checkOpen();
-                    shard.count();
-                    if (cache.bytes() > limits.bytes()) {
-                        // No other shard: a thread may hold the lock of its replica, and wait for this one.
-                        shard.measure();
-                    }
-                    admit.run();
-                });
+                opener.open(shard, () -> makeRoom(shard, admit), () -> cache.isOldestLoad(shard.partition));
                 opened.incrementAndGet();
             } finally {
                 opening.remove(shard);
             }
+        }
+
+        /* It measures no other shard: a thread may hold the lock of its replica, and wait for this one. */
+        private void makeRoom(Shard shard, Runnable admit) {
+            checkOpen();
+            shard.count();
+            shard.measureHeapIfUrgent();
+            if (cache.bytes() > limits.bytes()) {
+                shard.measure();
+            }
+            admit.run();
+        }
+
+        @Override
+        public @Nullable Supplier<RuntimeException> copiesOf(RuntimeException failure) {
+            return failure instanceof KafkaObjectsException ours ? ours::copy : null;
         }
 
         @Override
@@ -81,9 +111,11 @@ final class Shards {
         @Override
         public RuntimeException full() {
             boolean isSize = cache.bytes() > limits.bytes();
+            String size = limits.bytes() + " bytes"
+                    + (budget.limitsHeap() ? ", or " + budget.heapLimit + " bytes of heap," : "");
             return new KafkaObjectsException(
                     Reason.TOO_MANY_SHARDS,
-                    "the limit of " + (isSize ? limits.bytes() + " bytes" : limits.values() + " shards")
+                    "the limit of " + (isSize ? size : limits.values() + " shards")
                             + " is reached, and all open shards are in use, have listeners or have unconfirmed changes:"
                             + " allow more with " + (isSize ? "openBytes" : "openShards") + "(...)");
         }
@@ -104,8 +136,21 @@ final class Shards {
         }
     }
 
-    /** Opens a shard if necessary, and keeps it open until it is released. */
+    /** Opens a shard for the application if necessary, and keeps it open until it is released. */
     Shard acquire(int partition) {
+        if (refusesApplication) {
+            throw closed();
+        }
+        Shard shard = acquireForStates(partition);
+        if (refusesApplication) { // concurrently; closing may have missed this use
+            cache.releaseUnused(shard);
+            throw closed();
+        }
+        return shard;
+    }
+
+    /** Like {@link #acquire}, but it also works while the instance writes its last states. */
+    Shard acquireForStates(int partition) {
         Shard shard = cache.acquire(partition);
         if (closed) { // concurrently; the engine may have missed this shard
             cache.releaseUnused(shard);
@@ -120,6 +165,46 @@ final class Shards {
 
     void release(Shard shard) {
         cache.release(shard);
+    }
+
+    /** Releases a shard that is not expected to be used again, so that it is closed soon. */
+    void releaseIdle(Shard shard) {
+        cache.releaseIdle(shard);
+    }
+
+    /** Returns a shard if it is open, without holding it. */
+    @Nullable
+    Shard peek(int partition) {
+        Shard shard = cache.peek(partition);
+        return shard == null || shard.isStale() ? null : shard;
+    }
+
+    /** Runs background work on each shard that can be changed, which stays open meanwhile. */
+    void forEachWritable(Consumer<Shard> work) {
+        for (int partition : partitions()) { // a list of the shards would keep closed ones in the heap
+            Shard shard = cache.acquireIfReady(partition);
+            if (shard != null) {
+                try {
+                    if (shard.isWritable()) {
+                        work.accept(shard);
+                    }
+                } finally {
+                    cache.releaseUnused(shard);
+                }
+            }
+        }
+    }
+
+    private List<Integer> partitions() {
+        return all().stream().map(shard -> shard.partition).toList();
+    }
+
+    /** Returns the numbers of the shards that this instance has changed. */
+    Set<Integer> written() {
+        Set<Integer> written = new TreeSet<>();
+        all().stream().filter(Shard::hasWritten).forEach(shard -> written.add(shard.partition));
+        written.addAll(writtenAndClosed);
+        return written;
     }
 
     /** Releases a shard without counting that as a use. */
@@ -156,7 +241,18 @@ final class Shards {
     void trim() {
         /* measured from half the limit on, so that the bounds are tight when another shard needs room */
         all().forEach(bytes() > limits.bytes() / 2 ? Shard::measure : Shard::count);
+        measureHeap();
         cache.trim();
+    }
+
+    private void measureHeap() {
+        all().forEach(shard -> shard.footprint.countKeptReads());
+        for (int left = cache.size(); left > 0 && budget.isMeasurementDue(); left--) {
+            all().stream()
+                    .max(Comparator.comparingDouble(shard -> shard.footprint.relativeGrowth()))
+                    .filter(shard -> shard.footprint.relativeGrowth() > LEAST_GROWTH_TO_MEASURE)
+                    .ifPresent(Shard::measureHeap);
+        }
     }
 
     /** Returns an upper bound of the size of the shards that are open or being loaded. */
@@ -176,10 +272,17 @@ final class Shards {
         return cache.values();
     }
 
-    /** Refuses all further use, and returns whether the uses that had begun have ended. */
-    boolean refuseUses() {
+    /** Refuses further uses by the application, and returns whether those that had begun have ended. */
+    boolean refuseApplication() {
+        refusesApplication = true;
+        return cache.awaitUnused();
+    }
+
+    /** Refuses all further use, and aborts the loads. */
+    void refuseUses() {
+        refusesApplication = true;
         closed = true;
-        return cache.refuseUses();
+        cache.refuseNewUses();
     }
 
     /** Closes all shards, confirmed or not. */

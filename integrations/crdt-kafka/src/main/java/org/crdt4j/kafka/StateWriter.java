@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.ClassLayouts;
@@ -25,7 +25,8 @@ import org.crdt4j.replica.host.ReplicaHost;
 
 /**
  * Writes the states of a shard and then a marker: an increment since the last marker, or a full state once the increments have
- * outgrown the last one. Any instance may do so at any time; the transactional id fences concurrent writers.
+ * outgrown the last one or most of the data is forgotten.
+ * Any instance may do so at any time; the transactional id fences concurrent writers.
  */
 final class StateWriter {
 
@@ -33,15 +34,13 @@ final class StateWriter {
      * version, and the version before the states, so that the states cover at least what the marker says. Commit only when all
      * own changes in the states are confirmed, since followers of the log would otherwise never get them. */
 
-    private static final byte[] MARKER = {'m'};
-    private static final Duration TRANSACTION_TIMEOUT = Duration.ofMinutes(10);
-
     private final Clients clients;
     private final TopicLayout layout;
     private final Shards shards;
     private final Admin admin;
     private final TopicClasses classes;
     private final AtomicBoolean hasWarnedOfTraces = new AtomicBoolean();
+    final StateProducers producers;
     final AtomicLong written = new AtomicLong();
 
     /* runs between writing and committing the states; for tests */
@@ -53,6 +52,7 @@ final class StateWriter {
         this.layout = layout;
         this.shards = shards;
         this.admin = admin;
+        this.producers = new StateProducers(clients, layout);
     }
 
     /** Returns whether the topics have never been opened. Refuses a changed number of shards, and changes without their states. */
@@ -76,42 +76,63 @@ final class StateWriter {
 
     /** Writes a first marker with only the number of shards. This needs no fencing, since the marker is ignored once states exist. */
     static void begin(Clients clients, TopicLayout layout, Producer<byte[], byte[]> producer) {
-        byte[] marker = Marker.none(layout.shards()).toBytes();
-        clients.write(producer, new ProducerRecord<>(layout.states(), 0, MARKER, marker));
+        clients.write(producer, Marker.none(layout.shards()).toRecord(layout, 0));
     }
 
     /** Opens a shard if necessary, writes its states and returns the newest marker. */
     Marker write(int partition) throws InterruptedException, ExecutionException, TimeoutException {
-        Shard shard = shards.acquire(partition);
+        Shard shard = shards.acquireForStates(partition);
         try {
-            Producer<byte[], byte[]> writer =
-                    clients.transactional(layout.states() + "." + partition, TRANSACTION_TIMEOUT);
-            try {
-                writer.initTransactions();
-                return write(shard, writer);
-            } finally {
-                Clients.close(writer, Duration.ofMillis(Clients.ATTEMPT_MILLIS));
+            Producer<byte[], byte[]> kept = producers.take(partition);
+            if (kept != null) {
+                try {
+                    return writeAndGiveBack(shard, kept);
+                } catch (KafkaException | ExecutionException failure) {
+                    if (!Clients.isFenced(failure)) {
+                        throw failure;
+                    }
+                }
             }
+            return writeAndGiveBack(shard, producers.create(partition));
         } finally {
             shards.releaseUnused(shard);
         }
+    }
+
+    private Marker writeAndGiveBack(Shard shard, Producer<byte[], byte[]> writer)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        Marker marker;
+        try {
+            marker = write(shard, writer);
+        } catch (Throwable failure) {
+            Clients.close(writer, Duration.ofMillis(Clients.ATTEMPT_MILLIS));
+            throw failure;
+        }
+        producers.giveBack(shard.partition, writer);
+        return marker;
     }
 
     private Marker write(Shard shard, Producer<byte[], byte[]> writer)
             throws InterruptedException, ExecutionException, TimeoutException {
         Marker last = awaitLast(shard);
         shard.inbox.retry();
+        shard.upkeep.setNewestMarker(last);
+        shard.upkeep.runAll();
+        /* so that the marker covers these changes, which would otherwise make the next states due */
+        shard.upkeep.confirmation().get(layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
         Inbox.Applied applied = shard.inbox.applied();
         if (applied.next() <= last.next() && shard.inbox.position() >= last.next()) {
             return last; // a marker moves back only after a truncation: earlier changes may be gone
         }
         Replica replica = shard.replica;
-        shard.forget(!shard.inbox.hasEarlierReleaseSince(last.next())); // 0.2.0 does not cope with forgotten traces
         if (!hasWarnedOfTraces.get() && ReplicaHost.of(replica).housekeeping().warnOfTraces()) {
             hasWarnedOfTraces.set(true);
         }
         VersionVector version = replica.version();
-        boolean isBase = !last.hasStates() || last.isCopy() || last.needsNewBase();
+        boolean isBase = !last.hasStates()
+                || last.isCopy()
+                || last.needsNewBase()
+                || (shard.upkeep.mayHaveShrunk() && shard.footprint.encodedSize() < last.bytes() / 2);
         Stamp stamp = new Stamp(layout.topicIds(), shard.partition);
         ClassLayouts description = classes.dueWithStates(shard.partition, isBase);
         writer.beginTransaction();
@@ -120,7 +141,7 @@ final class StateWriter {
                 layout.states(),
                 shard.partition,
                 null,
-                states(shard, isBase ? VersionVector.empty() : last.version()));
+                states(replica, shard.inbox, isBase ? VersionVector.empty() : last.version()));
         if (!description.isEmpty()) {
             var unused = writer.send(classes.recordOf(description));
         }
@@ -138,11 +159,12 @@ final class StateWriter {
                 version,
                 stamp,
                 false);
-        var record = new ProducerRecord<>(layout.states(), shard.partition, MARKER, marker.toBytes());
-        stamp.addTo(record.headers());
+        var record = marker.toRecord(layout, shard.partition);
+        shard.inbox.names.addTo(
+                record.headers(), ReplicaHost.of(replica).housekeeping().ownersOfRights());
         long offset = writer.send(record).get().offset();
         writer.commitTransaction();
-        awaitVisible(shard.partition, offset);
+        awaitVisible(clients, layout, shard.partition, offset);
         written.incrementAndGet();
         if (isBase) {
             deleteBefore(new TopicPartition(layout.states(), shard.partition), first);
@@ -170,7 +192,8 @@ final class StateWriter {
     }
 
     /* A commit returns before readers can see it. If the old base were deleted in between, they would find no marker. */
-    private void awaitVisible(int partition, long offset) throws InterruptedException, TimeoutException {
+    static void awaitVisible(Clients clients, TopicLayout layout, int partition, long offset)
+            throws InterruptedException, TimeoutException {
         TopicPartition states = new TopicPartition(layout.states(), partition);
         long end = System.nanoTime() + layout.timeout().toNanos();
         while (clients.reading(reader -> LogReader.end(reader, states)) <= offset) {
@@ -181,8 +204,9 @@ final class StateWriter {
         }
     }
 
-    private static Iterator<byte[]> states(Shard shard, VersionVector since) {
-        Iterator<byte[]> messages = encode(shard, () -> shard.replica.messagesSince(since));
+    /** Returns the messages of a state, and throws if they would lack an object. */
+    static Iterator<byte[]> states(Replica replica, Inbox inbox, VersionVector since) {
+        Iterator<byte[]> messages = encode(replica, inbox, () -> replica.messagesSince(since));
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
@@ -191,18 +215,18 @@ final class StateWriter {
 
             @Override
             public byte[] next() {
-                return encode(shard, messages::next);
+                return encode(replica, inbox, messages::next);
             }
         };
     }
 
     /* A replica skips what it cannot encode, and counts that with the refused messages. So no message is applied meanwhile. */
-    private static <R> R encode(Shard shard, Supplier<R> step) {
-        return shard.inbox.paused(() -> {
-            long before = failures(shard.replica);
+    private static <R> R encode(Replica replica, Inbox inbox, Supplier<R> step) {
+        return inbox.paused(() -> {
+            long before = failures(replica);
             R result = step.get();
-            if (failures(shard.replica) > before) {
-                throw new IllegalStateException("something in partition " + shard.partition
+            if (failures(replica) > before) {
+                throw new IllegalStateException("something in " + replica.name()
                         + " cannot be encoded, so its states would lack it; the log of the replica says what");
             }
             return result;

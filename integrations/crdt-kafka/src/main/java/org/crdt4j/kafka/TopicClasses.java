@@ -10,12 +10,8 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.InvalidProducerEpochException;
-import org.apache.kafka.common.errors.InvalidTxnStateException;
-import org.apache.kafka.common.errors.ProducerFencedException;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Codec;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The description of the classes in a pair of topics, with the layouts of every version that has opened them. An instance adds its own before
@@ -99,7 +95,7 @@ final class TopicClasses {
                 replace(change);
                 return;
             } catch (KafkaException failure) {
-                if (!isFenced(failure) || System.nanoTime() - end > 0) {
+                if (!Clients.isFenced(failure) || System.nanoTime() - end > 0) {
                     throw failure;
                 }
                 pause();
@@ -125,13 +121,6 @@ final class TopicClasses {
         var record = new ProducerRecord<byte[], byte[]>(layout.states(), PARTITION, null, layouts.toBytes());
         record.headers().add(HEADER, new byte[0]);
         return record;
-    }
-
-    private static boolean isFenced(@Nullable Throwable failure) {
-        return failure instanceof ProducerFencedException
-                || failure instanceof InvalidProducerEpochException
-                || failure instanceof InvalidTxnStateException
-                || (failure != null && isFenced(failure.getCause()));
     }
 
     /* Instances that start together would otherwise go on fencing each other. */

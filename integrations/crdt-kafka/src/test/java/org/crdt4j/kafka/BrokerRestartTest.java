@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +48,7 @@ final class BrokerRestartTest {
                 new BufferRunsFull(),
                 new WaitingChangesShareARecord(),
                 new ShardCannotBeOpened(),
+                new ReaderNoticesTheOutage(),
                 new LogLosesItsEnd(),
                 new StatesOutlastTheEnd(),
                 new NewLeaderIsNoTruncation(),
@@ -193,6 +196,32 @@ final class BrokerRestartTest {
             try (late) {
                 addConfirmed(late, "again");
                 assertEquals(0, late.stats().displaced());
+            }
+        }
+    }
+
+    private static final class ReaderNoticesTheOutage implements Scenario {
+
+        private final KafkaObjects reader =
+                SharedBroker.builder(SharedBroker.name()).shards(2).open();
+        private final ShardVersions ofClosedShard = new ShardVersions(Map.of(1, VersionVector.empty()));
+
+        ReaderNoticesTheOutage() {
+            assertEquals(List.of(), reader.names(0, "", "", 1));
+        }
+
+        @Override
+        public void whileStopped() throws InterruptedException {
+            assertFalse(reader.await(ofClosedShard, Duration.ofMillis(1))); // after the patience it would throw
+            assertFalse(reader.awaitAsync(ofClosedShard, Duration.ofMillis(1)).join());
+            assertFalse(reader.stats().unreachableFor().isZero());
+        }
+
+        @Override
+        public void afterwards() throws InterruptedException {
+            try (reader) {
+                Await.equal(Duration.ZERO, () -> reader.stats().unreachableFor());
+                assertTrue(reader.await(ofClosedShard, Duration.ofMinutes(2)));
             }
         }
     }

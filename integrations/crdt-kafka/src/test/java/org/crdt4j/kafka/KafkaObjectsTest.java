@@ -104,6 +104,9 @@ final class KafkaObjectsTest {
         shard.inbox.paused(() -> {
             closer.start();
             Await.until(() -> Stream.of(closer.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("finish")));
+            closer.interrupt(); // its last expiry waits for the paused inbox
+            Await.until(() -> Stream.of(closer.getStackTrace())
                     .anyMatch(frame -> frame.getClassName().equals(Inbox.class.getName()))); // it has stopped waiting
             nanos.addAndGet(Duration.ofDays(1).toNanos());
             shard.replica.expire();

@@ -3,12 +3,15 @@ package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +19,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -221,23 +225,29 @@ final class StatesTest {
 
     @Test
     void changeThatIsRefused_holdsTheMarker_untilItIsTaken() throws Exception {
-        AtomicReference<Duration> slow = new AtomicReference<>(Duration.ofDays(30));
-        InstantSource clock = () -> Instant.now().minus(slow.get());
-        try (KafkaObjects a = builder("a").open();
-                KafkaObjects b =
-                        builder("b").replicas(replica -> replica.time(clock)).open()) {
+        try (KafkaObjects b = builder("b").open();
+                Replica other = Replica.builder("other").open();
+                Producer<byte[], byte[]> log = b.engine().clients.producer()) {
+            List<ProducerRecord<byte[], byte[]>> changes = new ArrayList<>();
+            String topic = name + ".changes";
+            other.onLocalEvent(event ->
+                    changes.add(new ProducerRecord<>(topic, 0, ChangeKey.ofChange(1, event.last()), event.message())));
+            other.<String>register("register").assign("first");
+            other.<String>register("register").assign("builds on it");
             b.confirm(() -> b.counter("before").increment()).join();
-            a.confirm(() -> a.<String>register("register").assign("of the future"))
-                    .join();
+            Clients clients = b.engine().clients;
+            clients.write(log, new ProducerRecord<>(topic, 0, ChangeKey.ofEpoch(other.id(), 1), new byte[1]));
+            long early = clients.write(log, changes.get(1));
             Await.equal(1L, () -> b.stats().late());
             b.engine().stateWriter.beforeCommit = b.engine().shards.all().get(0).inbox::retry; // as the follower may
             Marker held = writeStates(b);
-            assertEquals(b.engine().shards.all().get(0).inbox.position() - 1, held.next());
+            assertEquals(early, held.next());
             deleteChangesBefore(held);
-            slow.set(Duration.ZERO);
-            assertEquals(held.next() + 1, writeStates(b).next());
+            clients.write(log, changes.get(0));
+            Await.equal(0L, () -> b.stats().late());
+            assertEquals(held.next() + 2, writeStates(b).next());
             assertEquals(
-                    Optional.of("of the future"), b.<String>register("register").value());
+                    Optional.of("builds on it"), b.<String>register("register").value());
         }
     }
 
@@ -248,7 +258,7 @@ final class StatesTest {
             old.confirm(() -> old.counter("count").increment()).join();
             Gate gate = pauseFollower(old);
             Inbox inbox = old.engine().shards.all().get(0).inbox;
-            inbox.take(new ConsumerRecord<>(name, 0, inbox.position() - 1, new byte[] {99}, new byte[0]));
+            inbox.take(new ConsumerRecord<>(name, 0, inbox.position() - 1, new byte[] {4, 0, 0, 0, 1}, new byte[0]));
             gate.open();
             a.confirm(() -> a.counter("count").increment()).join();
             Marker newest = writeStates(a);
@@ -276,6 +286,65 @@ final class StatesTest {
             assertEquals(
                     second.<String>set("set").elements(),
                     first.<String>set("set").elements());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void producerOfStates_isKept_untilItIsFencedOrIdle() {
+        try (KafkaObjects a = builder("a").open();
+                KafkaObjects b = builder("b").open()) {
+            for (KafkaObjects writer : List.of(a, a, a, b, a, a)) {
+                writer.confirm(() -> writer.counter("count").increment()).join();
+                writeStates(writer);
+            }
+            StateProducers producers = a.engine().stateWriter.producers;
+            assertEquals(5, a.stats().statesWritten());
+            assertEquals(2, producers.created.get());
+            producers.closeIdle(System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+            assertNull(producers.take(0));
+            try (KafkaObjects c = builder("c").open()) {
+                assertEquals(6, c.counter("count").value());
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void changesInPacks_areCounted_byAnInstanceThatHasNotOpenedTheShard() {
+        try (KafkaObjects a = builder("a").open()) {
+            IntStream.range(0, 5_000).forEach(each -> a.counter("count").increment());
+        }
+        try (KafkaObjects b =
+                builder("b").writeStates(5_000, Duration.ofHours(1)).open()) {
+            Await.equal(1L, () -> b.stats().statesWritten());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void statesShrink_whenAQuietShardHasDroppedItsObjects_andASleeperLearnsOfTheDeletions() throws Exception {
+        try (KafkaObjects sleeper = builder("sleeper").open()) {
+            sleeper.confirm(() ->
+                            numbers(0, 200).forEach(cart -> sleeper.set(cart).add("milk")))
+                    .join();
+            Gate gate = pauseFollower(sleeper);
+            long full;
+            try (KafkaObjects a = builder("a").open()) {
+                a.confirm(() -> numbers(1, 200).forEach(cart -> a.set(cart).delete()))
+                        .join();
+                full = writeStates(a).bytes();
+            }
+            Clock later = Clock.offset(Clock.systemUTC(), Duration.ofHours(2));
+            try (KafkaObjects a =
+                    builder("a").replicas(replica -> replica.time(later)).open()) {
+                Marker marker = writeStates(a);
+                assertTrue(marker.bytes() < full / 10, marker.bytes() + " of " + full);
+                deleteChangesBefore(marker);
+            } finally {
+                gate.open();
+            }
+            Await.equal(List.of("0"), () -> sleeper.names(0, "", "", 200));
         }
     }
 

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.host.ReplicaHost;
+
+/** Logs the harm of settings that only the data of a shard shows. It refuses nothing, since the application may live with it. Thread-safe. */
+final class SettingsCheck {
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
+
+    /* A token of four such shards outgrows a cookie. */
+    private static final int MANY_IDENTITIES = 48;
+
+    private final TopicLayout layout;
+    private final Set<Integer> checked = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean hasWarnedOfIdentities = new AtomicBoolean();
+
+    SettingsCheck(TopicLayout layout) {
+        this.layout = layout;
+    }
+
+    /** Looks at a shard that has been loaded. */
+    void check(int partition, Replica replica) {
+        if (layout.shards() > 1 && checked.add(partition)) {
+            checkNames(partition, replica);
+        }
+        int identities = replica.version().size();
+        if (identities >= MANY_IDENTITIES && !hasWarnedOfIdentities.getAndSet(true)) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "shard " + partition + " of '" + layout.name() + "' was changed under " + identities
+                            + " names of instances, so its read token has "
+                            + replica.readToken().toText().length()
+                            + " characters. Each name stays in the tokens and objects for good. If fewer instances run,"
+                            + " give instance(...) names that survive a deployment, such as those of a StatefulSet");
+        }
+    }
+
+    private void checkNames(int partition, Replica replica) {
+        List<String> misplaced = ReplicaHost.of(replica).housekeeping().names().stream()
+                .filter(name -> !belongsTo(partition, name))
+                .toList();
+        if (!misplaced.isEmpty()) {
+            LOGGER.log(
+                    Level.ERROR,
+                    "shard " + partition + " of '" + layout.name() + "' has " + misplaced.size()
+                            + " objects that belong to other shards, such as '" + misplaced.get(0)
+                            + "', so they read as empty here. They were written with another together(...)."
+                            + " Go back to that function; to change it, copy the objects to new topics with copyTo");
+        }
+    }
+
+    private boolean belongsTo(int partition, String name) {
+        try {
+            return layout.partitionOf(name) == partition;
+        } catch (RuntimeException unexpectedName) { // by the application's function
+            return false;
+        }
+    }
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.kafka.program.SmallPod;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A process with default limits writes and reads ten times more data than its heap holds. */
+@Tag("long")
+final class TenTimesTheHeapTest {
+
+    private static final long HEAP = 64 << 20;
+
+    private final String name = SharedBroker.name();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void countersSetsMapsAndRecords_areWrittenAndRead() throws Exception {
+        run("write", HEAP);
+        run("read", HEAP);
+        String sample = run("measure", 8 * HEAP)
+                .lines()
+                .filter(line -> line.startsWith(SmallPod.SAMPLE))
+                .findAny()
+                .orElseThrow();
+        long all = Long.parseLong(sample.substring(SmallPod.SAMPLE.length())) * KafkaObjectsBuilder.DEFAULT_SHARDS / 4;
+        assertTrue(all >= 10 * HEAP, "all shards take only " + all + " bytes");
+    }
+
+    private String run(String task, long heap) throws Exception {
+        Path output = folder.resolve(task);
+        Process pod = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx" + heap,
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-cp",
+                        System.getProperty("java.class.path")
+                                + File.pathSeparator
+                                + System.getProperty("jdk.module.path", ""),
+                        SmallPod.class.getName(),
+                        SharedBroker.BROKER.address(),
+                        name,
+                        task)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertTrue(pod.waitFor(20, TimeUnit.MINUTES), task + " has not ended");
+            String printed = Files.readString(output);
+            assertEquals(0, pod.exitValue(), printed);
+            System.out.print(task + ": " + printed);
+            return printed;
+        } finally {
+            pod.destroyForcibly();
+        }
+    }
+}
