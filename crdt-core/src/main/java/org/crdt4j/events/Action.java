@@ -6,8 +6,9 @@ package org.crdt4j.events;
  * under no lock of the library.
  *
  * <p>An action runs <b>at least once</b>. One of the replicas that call {@code upkeep} runs all actions of an object,
- * so in a calm cluster each runs once. If that replica completes no action for a minute while one is due, another takes
- * over. An action can therefore run again after a crash, on both sides of a partition, or if it takes over a minute.
+ * so in a calm cluster each runs once. If that replica completes no action while one is due, another takes over after
+ * about a minute, or after two periods of the upkeep if that is longer. An action can therefore run again after a crash,
+ * on both sides of a partition, or if it takes over a minute.
  *
  * @param <T> what the action is about
  */

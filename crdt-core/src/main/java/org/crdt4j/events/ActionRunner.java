@@ -72,7 +72,7 @@ final class ActionRunner<S extends Summary<S>, T> {
 
     private ActionLease leaseIn(EventTable.Rows rows) {
         ActionLease lease = rows.get(ActionLease.KEY, ActionLease.LAYOUT);
-        return lease == null ? new ActionLease(0, table.writer(), Map.of()) : lease;
+        return lease == null ? new ActionLease(0, table.writer(), null, Map.of()) : lease;
     }
 
     private boolean takeLease(EventTable.Rows rows) {

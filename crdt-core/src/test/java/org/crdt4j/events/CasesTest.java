@@ -60,6 +60,31 @@ final class CasesTest {
     }
 
     @Test
+    void caseThatTheActingReplicaHasJustMissed_isNotTakenOver() {
+        cases.upkeep(outbox);
+        decide("p");
+        round(Duration.ofMillis(5), world.b);
+        round(Duration.ofMillis(5), world.c);
+        round(HOUR, world.a, world.b, world.c);
+        round(HOUR, world.a, world.b, world.c);
+        assertEquals(List.of("pay/p/confirmed"), acted);
+    }
+
+    @Test
+    void processWithANewIdentityForEachUpkeep_takesOver() {
+        cases.upkeep(outbox);
+        decide("p");
+        for (int run = 0; run < 10; run++) {
+            try (Replica process = world.open(10 + run)) {
+                Replicas.send(world.a, process);
+                round(Duration.ofMinutes(1), process);
+                Replicas.send(process, world.a);
+            }
+        }
+        assertEquals(List.of("pay/p/confirmed"), acted);
+    }
+
+    @Test
     void actionOfADeadReplica_isTakenOverByOne() {
         cases.upkeep(outbox);
         decide("a/b");
