@@ -16,6 +16,7 @@ import org.crdt4j.benchmarks.service.Provider;
 enum PagePart {
     PLAIN(Section.PLAIN),
     SERVICE(Section.SERVICE),
+    EVENTS(Section.EVENTS),
     UPDATES(Section.UPDATES, Section.TEXT),
     OBJECTS(Section.OBJECTS, Section.STORAGE),
     NODES(Section.PAIR, Section.CLUSTER),
@@ -33,6 +34,7 @@ enum PagePart {
     private static final Effort LONG_PATH = new Effort(1, 10, 5, 300, 1_024);
 
     private static final Effort SHORT_PATH = new Effort(1, 3, 3, 150, 1_024);
+    private static final Effort EVENT = new Effort(1, 10, 3, 250, 1_024);
     private static final Effort CACHED = new Effort(1, 5, 5, 200, 1_024);
 
     @SuppressWarnings("ImmutableEnumChecker") // made by Set.of
@@ -49,7 +51,7 @@ enum PagePart {
 
     /** Returns whether a run without {@code --only} measures it. Such a run keeps the stored figures of the other parts. */
     boolean isMeasuredByDefault() {
-        return this != KEYSTROKES && this != CONFIRMED && this != PLAIN && this != SERVICE;
+        return this != KEYSTROKES && this != CONFIRMED && this != PLAIN && this != SERVICE && this != EVENTS;
     }
 
     List<Cell> cells(PerformancePage page) {
@@ -71,7 +73,7 @@ enum PagePart {
     /** Returns the programs that measure the other cells. */
     List<Probe> probes() {
         return switch (this) {
-            case PLAIN, SERVICE, UPDATES, CACHE -> List.of();
+            case PLAIN, SERVICE, EVENTS, UPDATES, CACHE -> List.of();
             case OBJECTS ->
                 List.of(
                         Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),
@@ -91,7 +93,8 @@ enum PagePart {
 
     private static Map<String, String> parameters(Cell cell) {
         Map<String, String> parameters = new HashMap<>();
-        if (!Set.of(Section.TEXT, Section.CACHE).contains(cell.measure().section())) {
+        if (!Set.of(Section.TEXT, Section.EVENTS, Section.CACHE)
+                .contains(cell.measure().section())) {
             parameters.put("contender", cell.contender());
         }
         if (cell.size() > 0) {
@@ -105,6 +108,7 @@ enum PagePart {
         Effort effort = switch (this) {
             case UPDATES, OBJECTS -> isPlain ? SHORT_PATH : LONG_PATH;
             case PLAIN -> LONG_PATH;
+            case EVENTS -> EVENT;
             case CACHE -> CACHED;
             default -> SHORT_PATH;
         };

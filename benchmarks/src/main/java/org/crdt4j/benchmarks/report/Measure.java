@@ -9,6 +9,7 @@ import static org.crdt4j.benchmarks.report.Section.CONFIRMED;
 import static org.crdt4j.benchmarks.report.Section.DELIVERY;
 import static org.crdt4j.benchmarks.report.Section.EDITORS;
 import static org.crdt4j.benchmarks.report.Section.ELEMENTS;
+import static org.crdt4j.benchmarks.report.Section.EVENTS;
 import static org.crdt4j.benchmarks.report.Section.HEAP;
 import static org.crdt4j.benchmarks.report.Section.KEYSTROKES;
 import static org.crdt4j.benchmarks.report.Section.OBJECTS;
@@ -310,6 +311,15 @@ public enum Measure {
 
     PLAIN_STORED(PLAIN, "plain", "load a set of N, add and save", "StoredSet.loadAddSave"),
     PLAIN_FOLDED(PLAIN, "plain", "one delta in a fold of N", "FoldedDeltas.fold"),
+
+    EVENT_PUT(EVENTS, "events", "put into a map", "EventCosts.put"),
+    EVENT_LATEST(EVENTS, "events", "LatestValues.put", "EventCosts.position"),
+    EVENT_CASE(EVENTS, "events", "Cases.open or confirm", "EventCosts.payment"),
+    EVENT_DELIVERY(EVENTS, "events", "Stock.deliver", "EventCosts.delivery"),
+    EVENT_ORDER(EVENTS, "events", "Stock.order with its answer", "EventCosts.order"),
+    EVENT_POST(EVENTS, "events", "Feed.post", "EventCosts.post"),
+    EVENT_PAGE(EVENTS, "events", "a page of 20", "EventCosts.page"),
+    EVENT_POST_PAGE(EVENTS, "events", "a post, then a page", "EventCosts.postAndPage"),
 
     CACHE_HIT(CACHE, "cache", "a hit", "CacheHit.ours"),
     CACHE_PLAIN(CACHE, "cache", "a hit in Caffeine", "CacheHit.caffeine"),

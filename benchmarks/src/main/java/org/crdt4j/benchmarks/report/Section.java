@@ -43,6 +43,8 @@ public enum Section {
     SPACES(Kind.SPACES, "Spaces on PostgreSQL"),
     /** Objects that an application stores and merges by itself. */
     PLAIN(Kind.PAGE, "A plain set"),
+    /** The classes for late events. */
+    EVENTS(Kind.PAGE, "An event among N live entries"),
     /** The cache of the Spring Boot starter. */
     CACHE(Kind.PAGE, "A cache hit"),
     /** Our server for Yjs beside those of npm. */

@@ -70,6 +70,7 @@ class PlanTest {
         plan("--changes").steps().forEach(step -> made.add(step.measure()));
         plan("--service").steps().forEach(step -> made.add(step.measure()));
         PagePart.CACHE.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
+        PagePart.EVENTS.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         PagePart.PLAIN.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         for (Measure measure : Measure.values()) {
             assertEquals(measure.isTimed(), made.contains(measure), measure::name);
@@ -114,12 +115,13 @@ class PlanTest {
     }
 
     @Test
-    void onlyFourPartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
+    void onlyFivePartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
         for (PagePart part : PagePart.values()) {
             assertEquals(
                     part != PagePart.KEYSTROKES
                             && part != PagePart.CONFIRMED
                             && part != PagePart.PLAIN
+                            && part != PagePart.EVENTS
                             && part != PagePart.SERVICE,
                     Request.parse(List.of("--page")).wants(part),
                     part::title);
