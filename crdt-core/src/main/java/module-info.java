@@ -34,6 +34,7 @@ module org.crdt4j.core {
             org.crdt4j.testkit;
     exports org.crdt4j.platform to
             org.crdt4j.jdbc,
+            org.crdt4j.kafka,
             org.crdt4j.net,
             org.crdt4j.spaces,
             org.crdt4j.spring;

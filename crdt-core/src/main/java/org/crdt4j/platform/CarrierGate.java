@@ -2,6 +2,7 @@
 package org.crdt4j.platform;
 
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,28 @@ public final class CarrierGate {
     /** Waits until the current thread may take the monitor, and returns the argument for {@link #leave}. An interruption stays set. */
     public @Nullable Pass enter() {
         return Pinning.affectsCurrentThread() ? admit() : null;
+    }
+
+    /** Runs a step that takes another monitor, whose holder may wait for a replica. The thread counts as one behind a gate. */
+    public static <R> R call(Supplier<R> step) {
+        if (!Pinning.affectsCurrentThread()) {
+            return step.get();
+        }
+        CarrierGate gate = new CarrierGate();
+        Pass pass = gate.enter();
+        try {
+            return step.get();
+        } finally {
+            gate.leave(pass);
+        }
+    }
+
+    /** Like {@link #call}, for a step without a result. */
+    public static void run(Runnable step) {
+        boolean unused = call(() -> {
+            step.run();
+            return true;
+        });
     }
 
     /* A waiting thread holds neither the gate nor a place, since it may find no carrier to give them back. */

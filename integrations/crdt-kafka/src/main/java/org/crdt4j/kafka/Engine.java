@@ -21,6 +21,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.crdt4j.platform.CarrierGate;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.cache.Cache;
 
@@ -186,7 +187,9 @@ final class Engine {
                 shards.bytes(),
                 shards.opened.get(),
                 open.stream().mapToLong(shard -> shard.outbox().unconfirmed()).sum(),
-                open.stream().mapToLong(shard -> shard.inbox.late()).sum(),
+                open.stream()
+                        .mapToLong(shard -> CarrierGate.call(shard.inbox::late))
+                        .sum(),
                 maintenance.bundles.get(),
                 stateWriter.written.get(),
                 compactor.failures.get(),

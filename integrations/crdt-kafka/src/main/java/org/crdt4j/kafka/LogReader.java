@@ -25,6 +25,7 @@ import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.crdt4j.platform.CarrierGate;
 import org.jspecify.annotations.Nullable;
 
 /** Loads a shard: finds the last marker, then reads the states and the changes after them. Not thread-safe. */
@@ -293,7 +294,7 @@ final class LogReader {
             if (bundle != null && isWanted.test(bundle.id())) {
                 byte[] message = bundles.take(record, bundle, true).message();
                 if (message != null) {
-                    inbox.takeState(message);
+                    CarrierGate.run(() -> inbox.takeState(message));
                     bytes[0] += message.length;
                     step.run();
                 }
@@ -345,7 +346,7 @@ final class LogReader {
                     ConsumerRecords<byte[], byte[]> records = poll();
                     records.forEach(gaps::take);
                     for (ConsumerRecord<byte[], byte[]> record : records) {
-                        inbox.take(record);
+                        CarrierGate.run(() -> inbox.take(record));
                         step.run();
                     }
                     OffsetAndMetadata next = records.nextOffsets().get(changes);
@@ -368,7 +369,7 @@ final class LogReader {
                 read(changes, truncatedAt, -1);
             }
         }
-        inbox.retry();
+        CarrierGate.run(inbox::retry);
         if (skipsMissingChanges) {
             return isTruncated;
         }

@@ -48,6 +48,7 @@ final class HouseRulesTest {
             "codec.ClassLayout",
             "codec.ClassLayouts",
             "codec.Codec.reportingClasses",
+            "platform.CarrierGate",
             "replica.RoutedObjects");
 
     @ArchTest
