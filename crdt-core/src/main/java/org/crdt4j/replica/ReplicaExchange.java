@@ -158,6 +158,8 @@ public sealed interface ReplicaExchange permits Replica {
      *
      * @param file the file; an existing one is replaced when the new one is complete
      * @throws UncheckedIOException if it cannot be written; an existing file is unchanged
+     * @throws IllegalStateException if an object of a {@link Replica} has a value that cannot be encoded or decoded; an existing file is
+     *     unchanged, and the other objects are in a file with the further suffix {@code .incomplete}
      */
     default void exportTo(Path file) {
         ExchangeFile.write(file, ClassLayouts.NONE, deltasSince(VersionVector.empty())::forEach);

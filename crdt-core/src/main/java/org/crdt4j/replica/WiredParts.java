@@ -4,9 +4,12 @@ package org.crdt4j.replica;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
@@ -117,10 +120,12 @@ final class WiredParts implements ReplicaParts {
             notices.addAll(wiring.protocol().refusedHere.noticesFor(wiring.prepare(VersionVector.empty())));
             return wiring.protocol().replies;
         });
-        ExchangeFile.write(file, classes, out -> {
-            Export.write(replies, out);
+        Map<String, RuntimeException> lacking = new LinkedHashMap<>();
+        Consumer<Consumer<byte[]>> messages = out -> {
+            lacking.putAll(Export.write(replies, out));
             notices.forEach(out);
-        });
+        };
+        ExchangeFile.write(file, classes, messages, lacking);
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.failures;
 
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -91,6 +92,13 @@ record Holder(
                     (at, items) -> at.document("record").update(Basket.class, old -> old.changed(items, Set::remove)),
                     at -> at.document("record").read(Basket.class).items()),
             new Holder(
+                    "inPlace",
+                    (at, items) -> at.document("inPlace").update(Shelf.class, shelf -> shelf.changed(items, true)),
+                    (at, items) -> at.document("inPlace").update(Shelf.class, shelf -> shelf.changed(items, false)),
+                    at -> at.document("inPlace").read(Shelf.class).numbers().stream()
+                            .mapToObj(Item::new)
+                            .toList()),
+            new Holder(
                     "operations",
                     (at, items) -> each(
                             items,
@@ -99,6 +107,19 @@ record Holder(
                     null,
                     at -> (Collection<?>)
                             at.operations("operations", OpAddWinsSet.type()).value()));
+
+    /** A record whose component is changed in place. */
+    record Shelf(BitSet numbers) {
+
+        Shelf {
+            numbers = numbers == null ? new BitSet() : numbers;
+        }
+
+        Shelf changed(List<Item> items, boolean arePresent) {
+            each(items, item -> numbers.set(item.number, arePresent));
+            return this;
+        }
+    }
 
     record Basket(Set<Item> items) {
 

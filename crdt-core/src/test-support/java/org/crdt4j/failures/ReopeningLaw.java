@@ -23,8 +23,11 @@ import org.crdt4j.replica.ReplicaObjects;
  */
 public final class ReopeningLaw {
 
-    public static final Codec CODEC =
-            Codec.builder().register(Item.class, 100, Item::written, Item::read).build();
+    public static final Codec CODEC = Codec.builder()
+            .register(Item.class, 100, Item::written, Item::read)
+            .register(FaultyValues.Nameless.class, 101)
+            .register(FaultyValues.Forgetful.class, 102)
+            .build();
 
     private static final int ITEMS = 24;
 
@@ -77,12 +80,38 @@ public final class ReopeningLaw {
     /** Plays one history, with some restarts at even distances. */
     public static void check(Way way, long seed, int restarts, int callsPerRun) {
         ReopeningLaw law = new ReopeningLaw(way, seed);
+        law.play(seed, restarts, () -> law.run(callsPerRun));
+    }
+
+    /** Plays a history beside objects with values that change or whose methods always throw. It has no peer, which would refuse those objects. */
+    public static void checkBesideFaultyValues(Way way, long seed, int restarts, int callsPerRun) {
+        ReopeningLaw law = new ReopeningLaw(way, seed);
+        FaultyValues faulty = new FaultyValues(law.random);
+        law.play(seed, restarts, () -> law.runBeside(faulty, callsPerRun));
+    }
+
+    private void runBeside(FaultyValues faulty, int calls) {
+        for (int call = 0; call < calls; call++) {
+            faulty.call(way, history);
+            Holder holder = Holder.ALL.get(random.nextInt(Holder.ALL.size()));
+            Item item = new Item(random.nextInt(ITEMS));
+            holder.add().accept(way.objects(), List.of(item));
+            expected.get(holder).put(item.number, true);
+            way.afterCall();
+        }
+        Map<Holder, List<Integer>> before = contents(way.objects());
+        way.reopen();
+        history.add("reopened");
+        assertAgree(before, way.objects(), "after reopening");
+    }
+
+    private void play(long seed, int restarts, Runnable oneRun) {
         try {
             for (int run = 0; run < restarts; run++) {
-                law.run(callsPerRun);
+                oneRun.run();
             }
         } catch (RuntimeException | AssertionError broken) {
-            law.history.forEach(step -> System.out.println("seed " + seed + ": " + step));
+            history.forEach(step -> System.out.println("seed " + seed + ": " + step));
             throw new AssertionError("seed " + seed + ": " + broken, broken);
         }
     }

@@ -107,8 +107,8 @@ final class ExportWhileWritingTest {
         atNextEncoding.set(() -> {
             throw new IllegalStateException("no text");
         });
-        eu.exportTo(file);
-        us.importFrom(file);
+        assertThrows(IllegalStateException.class, () -> eu.exportTo(file));
+        us.importFrom(file.resolveSibling(file.getFileName() + ".incomplete"));
         assertEquals(6, us.counter("z").value());
         assertEquals(Set.of(Path.of("x")), us.set("files").snapshot());
         assertFalse(us.version().covers(eu.version()));

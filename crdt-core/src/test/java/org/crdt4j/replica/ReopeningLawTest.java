@@ -39,6 +39,23 @@ final class ReopeningLawTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    void faultyValues_costOnlyTheirObjects(long seed) {
+        InMemoryStorage storage = new InMemoryStorage();
+        var way = new StoredReplica(
+                () -> builder(1).storage(storage).open(), builder(2).open()) {
+            @Override
+            public void afterCall() {
+                if (seed % 2 == 0) {
+                    replica.advanceCheckpoint();
+                }
+            }
+        };
+
+        ReopeningLaw.checkBesideFaultyValues(way, seed, 3, 15);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
     void anyHistory_opensAgain(long seed) {
         InMemoryStorage storage = new InMemoryStorage();
         var way = new StoredReplica(

@@ -135,6 +135,23 @@ final class ReopeningLawSpacesTest {
         }
     }
 
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void faultyValues_costOnlyTheirObjects(long seed) {
+        InOneSpace way = new InOneSpace(() -> builder(new Line(store)).open()) {
+            @Override
+            public Space peer() {
+                throw new AssertionError("this history has no peer");
+            }
+        };
+        try {
+            ReopeningLaw.checkBesideFaultyValues(way, seed, 3, 15);
+        } finally {
+            way.spaces.close();
+        }
+        assertEquals(List.of(), losses);
+    }
+
     @Test
     void spaceThatRanOutOfHeap_refusesChangesUntilTheEarlierOnesAreStored() {
         Line line = new Line(store);

@@ -4,12 +4,14 @@ package org.crdt4j.replica.compaction;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.message.EmptySince;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
+import org.jspecify.annotations.Nullable;
 
 /** Drops the objects that have been empty for longer than the retention, and packs deleted operation-based ones. Guarded by the replica's lock. */
 public final class Retention implements Upkeep {
@@ -23,7 +25,12 @@ public final class Retention implements Upkeep {
     private final Clock time;
     private final long millis;
     private final BooleanSupplier hasUnconfirmedEvents;
+    private @Nullable DeletionAllowance allowance;
     private long collectedAt;
+
+    /* the objects that the last collection without digests has kept beyond the retention, and its time */
+    private int kept;
+    private long keptAt;
 
     public Retention(ReplicaState state, Clock time, Duration retention, BooleanSupplier hasUnconfirmedEvents) {
         this.hasUnconfirmedEvents = hasUnconfirmedEvents;
@@ -49,11 +56,34 @@ public final class Retention implements Upkeep {
 
     /** Collects at a replica that is not exchanging digests. */
     void collectUnattended() {
+        /* A collection visits the kept objects, so it waits a millisecond for each, unless as many new ones have come. */
+        long now = time.millis();
+        if (Math.abs(now - keptAt) >= kept || state.objects().emptyCount() > 2L * kept) {
+            keptAt = now;
+            collectKnown(this::mayKeep);
+        }
+    }
+
+    private boolean mayKeep(int due) {
+        if (allowance == null) {
+            allowance = new DeletionAllowance(state);
+        }
+        kept = allowance.covers(due) ? due : 0;
+        return kept > 0;
+    }
+
+    /** Drops all objects whose retention is over. */
+    void collectAll() {
+        collectKnown(due -> false);
+    }
+
+    private void collectKnown(IntPredicate mayStay) {
+        kept = 0;
         if (!waitsForPeer()) {
             state.counters()
                     .add(
                             Metric.COLLECTED,
-                            state.collectKnown(time.millis(), millis).size());
+                            state.collectKnown(time.millis(), millis, mayStay).size());
         }
     }
 

@@ -149,7 +149,7 @@ public final class Unattended implements Upkeep {
     /* so that the snapshot lacks the objects whose retention is over */
     @Override
     public void beforeCheckpoint() {
-        guarded(retention::collectUnattended);
+        guarded(retention::collectAll);
     }
 
     /* A job that runs briefly would otherwise begin the same pass and the same retention at each start. */

@@ -38,6 +38,7 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.message.ClassesRow;
+import org.crdt4j.replica.store.ObjectNames;
 
 /**
  * The file format of exported messages: the text CRDT4JX and the format number, each message after its length, -1, and a CRC32C of all
@@ -66,10 +67,29 @@ public final class ExchangeFile {
 
     /** Writes the messages that a source passes on, and replaces the file when all of them are on the disk. */
     public static void write(Path file, ClassLayouts classes, Consumer<Consumer<byte[]>> messages) {
+        write(file, classes, messages, Map.of());
+    }
+
+    /**
+     * Like the other form, but an export that lacks objects gets another name, so that it does not replace a complete one.
+     *
+     * @param lacking is where the source puts the names of these objects, with the reasons
+     * @throws IllegalStateException if there are any
+     */
+    public static void write(
+            Path file,
+            ClassLayouts classes,
+            Consumer<Consumer<byte[]>> messages,
+            Map<String, RuntimeException> lacking) {
+        Path incomplete = file.resolveSibling(file.getFileName() + ".incomplete");
         Path part = claimPartOf(file.toAbsolutePath());
         try {
             writeAll(part, classes, messages);
-            Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(
+                    part,
+                    lacking.isEmpty() ? file : incomplete,
+                    StandardCopyOption.REPLACE_EXISTING,
+                    StandardCopyOption.ATOMIC_MOVE);
             forceDirectoryOf(part);
         } catch (IOException e) {
             deleteAfter(e, part);
@@ -79,6 +99,16 @@ public final class ExchangeFile {
             throw e;
         } finally {
             UNFINISHED.remove(part);
+        }
+        if (!lacking.isEmpty()) {
+            Map.Entry<String, RuntimeException> first =
+                    lacking.entrySet().iterator().next();
+            throw new IllegalStateException(
+                    ObjectNames.quoted(first.getKey())
+                            + (lacking.size() > 1 ? " and " + (lacking.size() - 1) + " more" : "")
+                            + " cannot be exported, so " + file + " is unchanged, and the other objects are in "
+                            + incomplete + ": " + first.getValue().getMessage(),
+                    first.getValue());
         }
     }
 

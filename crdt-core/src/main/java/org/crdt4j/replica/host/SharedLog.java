@@ -28,6 +28,7 @@ import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.RowFilter;
 import org.crdt4j.replica.message.StableForm;
 import org.crdt4j.replica.parts.ReplicaParts;
+import org.crdt4j.replica.store.MessageSource;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upload.EmptyEvents;
@@ -76,7 +77,7 @@ public final class SharedLog {
 
     /** Like {@link Replica#receive} for a trusted message, whatever its timestamps are. The reaction says whether all of it was applied. */
     public Reaction replayOne(byte[] message) {
-        return lock.receiving(() -> parts.receiveTrusted(message));
+        return lock.receiving(() -> state.loading(MessageSource.LOG, () -> parts.receiveTrusted(message)));
     }
 
     /** Like {@link #replayOne} for a message of an export. It puts back text that was typed beside compacted text, as its author would. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.ConcurrentModificationException;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -145,7 +146,11 @@ public final class HeapSize {
             }
         }
         if (shape.kind == Kind.CONTAINER) {
-            visitContent(object);
+            try {
+                visitContent(object);
+            } catch (ConcurrentModificationException changed) {
+                // the application is changing a value, and the size is only an estimate
+            }
         }
     }
 

@@ -18,7 +18,6 @@ import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Storage;
@@ -28,6 +27,7 @@ import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.ClassesRow;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.MessageSource;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.sync.Synchronizer;
@@ -204,7 +204,10 @@ public final class Recovery {
      */
     public ReplicaId restore(Storage storage, Journal journal) {
         Optional<SnapshotReader> stored = SnapshotReader.open(storage);
-        ReplicaId before = stored.isPresent() ? restore(stored.get(), storage, journal) : state.id();
+        ReplicaId before = stored.isPresent()
+                ? state.loading(MessageSource.STORAGE, () -> restore(stored.get(), storage, journal))
+                : state.id();
+        unreadable.restored();
         boolean mine = stored.isPresent() && before.equals(state.id());
         List<byte[]> newClasses =
                 journal.keepsNothing() ? List.of() : journal.fieldOrders().adopt(state.codec());
@@ -239,7 +242,7 @@ public final class Recovery {
                 throw damaged("record " + records[0] + " of " + count(storage), damage);
             }
         });
-        unreadable.restored();
+
         assemblies.clear(); // incomplete rows are requested again
         if (events.gaps() > 0) {
             state.history().recent().clear(); // a peer would wait for the events that these pushes build on
@@ -347,8 +350,8 @@ public final class Recovery {
         ObjectEntry<?, ?, ?> entry = unreadable.entryOf(row);
         try {
             restoreRow(entry, row);
-        } catch (IncompatibleTypeException reason) {
-            unreadable.keep(entry, WholeRow.of(row), seen, reason);
+        } catch (RuntimeException failure) {
+            unreadable.keep(entry, WholeRow.of(row), seen, state.source().afterDecoding(entry, failure));
             return;
         }
         state.visibility().publish(); // or it would hold on to the entry

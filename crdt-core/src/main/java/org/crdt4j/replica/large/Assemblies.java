@@ -28,6 +28,7 @@ import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.FutureTimes;
+import org.crdt4j.replica.store.MessageSource;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,7 @@ public final class Assemblies {
         private boolean hasDecoded;
 
         private boolean closed;
+        private MessageSource source = MessageSource.PEER;
 
         private Open(ObjectEntry<T, D, C> entry, BatchLimits batchLimits, long secret) {
             this.entry = entry;
@@ -113,12 +115,13 @@ public final class Assemblies {
             Decoded<D> decoded;
             try {
                 decoded = decoder.apply(piece);
-            } catch (IncompatibleTypeException reason) {
-                unreadable = reason;
+                content.add(decoded.value());
+            } catch (RuntimeException failure) {
+                unreadable = source.afterDecoding(entry, failure);
                 undecoded.add(piece.content());
                 return HybridTimestamp.ZERO;
             }
-            content.add(decoded.value());
+
             hasDecoded = true;
             return decoded.latestTimestamp();
         }
@@ -144,6 +147,7 @@ public final class Assemblies {
         /* a snapshot divides the same content into different pieces */
         private synchronized void restore(Message.Piece piece, Codec codec) {
             content.mayRepeat();
+            source = MessageSource.STORAGE;
             note(piece.row(), unite(piece.row(), row -> entry.decode(row, codec, HybridTimestamp.MAX)));
         }
 
@@ -165,7 +169,14 @@ public final class Assemblies {
             Message.Row row = closing.listing(leftOut.snapshot());
             IncompatibleTypeException reason = present.whyUnreadable().orElse(unreadable);
             if (reason == null) {
-                return join.join(present.as(entry.type()), row, content, latest, header);
+                try {
+                    return join.join(present.as(entry.type()), row, content, latest, header);
+                } catch (RuntimeException failure) {
+                    if (!source.keepsAfterJoin(present, failure)) {
+                        throw failure;
+                    }
+                    reason = MessageSource.faultyValue(failure);
+                }
             }
             List<byte[]> contents = new ArrayList<>(undecoded);
             decodedPieces(CausalContext.empty(), codec).forEachRemaining(piece -> contents.add(piece.content()));

@@ -187,6 +187,15 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         return new DottedEntry<>(name(), causalType(), copied, context);
     }
 
+    @Override
+    public ObjectEntry<T, Causal<S>, C> withinItsClock() {
+        S store = frozenStore();
+        VersionVector reflected = clock().vector();
+        return CausalContext.of(reflected).covers(CausalContext.of(store))
+                ? this
+                : with(store.within(reflected), copyOfContext());
+    }
+
     /* the value of an expiring map depends on the time too */
     @Override
     public boolean canBeCopied() {

@@ -314,6 +314,11 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     /** Returns an object of this name and type with another {@link #content}. */
     public abstract ObjectEntry<T, D, C> with(Object content, ReplicaContext context);
 
+    /** Returns this object without the dots that an interrupted join has added ahead of its clock. */
+    public ObjectEntry<T, D, C> withinItsClock() {
+        return this;
+    }
+
     /** Whether a copy would have the same value. */
     public abstract boolean canBeCopied();
 

@@ -3,6 +3,8 @@ package org.crdt4j.replica.store;
 
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.MutableCausalContext;
@@ -43,6 +45,7 @@ public final class ReplicaState {
     private BiConsumer<ObjectEntry<?, ?, ?>, Throwable> failedJoins = (entry, failure) -> {};
     private boolean hasNewOwnTimes;
     private int keptEmptyObjects;
+    private MessageSource source = MessageSource.PEER;
 
     /* null until a replica forgets by age; most never do */
     private @Nullable Milestones milestones;
@@ -285,7 +288,24 @@ public final class ReplicaState {
 
     /** Must be called if a join throws, since that may have changed the object halfway. */
     public void joinFailed(ObjectEntry<?, ?, ?> entry, Throwable failure) {
-        failedJoins.accept(entry, failure);
+        if (!source.keepsAfterJoin(entry, failure)) {
+            failedJoins.accept(entry, failure);
+        }
+    }
+
+    public MessageSource source() {
+        return source;
+    }
+
+    /** Applies messages that do not come from a peer. */
+    public <R> R loading(MessageSource from, Supplier<R> messages) {
+        MessageSource outer = source;
+        source = from;
+        try {
+            return messages.get();
+        } finally {
+            source = outer;
+        }
     }
 
     /** Updates the change index after a row has advanced an object's clock. */
@@ -315,11 +335,15 @@ public final class ReplicaState {
      */
     public List<ObjectEntry<?, ?, ?>> collect(long nowMillis, long retentionMillis) {
         objects.fingerprints().recount();
-        return collectKnown(nowMillis, retentionMillis);
+        return collectKnown(nowMillis, retentionMillis, due -> false);
     }
 
-    /** Like {@link #collect}, but computes no fingerprints, for which large objects would keep an earlier state. */
-    public List<ObjectEntry<?, ?, ?>> collectKnown(long nowMillis, long retentionMillis) {
+    /**
+     * Like {@link #collect}, but computes no fingerprints, for which large objects would keep an earlier state.
+     *
+     * @param mayStay gets the number of objects that are past the retention, and decides like {@link #keepEmptyObjects}
+     */
+    public List<ObjectEntry<?, ?, ?>> collectKnown(long nowMillis, long retentionMillis, IntPredicate mayStay) {
         List<ObjectEntry<?, ?, ?>> due = objects.emptyFor(retentionMillis, nowMillis);
         due.forEach(entry -> objects.pack(entry, version()));
         List<ObjectEntry<?, ?, ?>> dropped = due.stream()
@@ -327,7 +351,7 @@ public final class ReplicaState {
                         && received.covers(entry.clock().snapshot())
                         && entry.floor().isEmpty())
                 .toList();
-        if (dropped.size() <= keptEmptyObjects) {
+        if (dropped.size() <= keptEmptyObjects || mayStay.test(dropped.size())) {
             VersionVector old = forgotten().events();
             dropped = dropped.stream()
                     .filter(entry -> old.covers(entry.clock().vector()))

@@ -3,16 +3,21 @@ package org.crdt4j.replica.sync;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.large.PieceStream;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.MessageSource;
 import org.crdt4j.replica.sync.FrozenObjects.Frozen;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +39,7 @@ public final class Export {
 
     /* the names that did not fit into the message of their group */
     private final Set<String> split = new HashSet<>();
-    private final Set<String> failed = new HashSet<>();
+    private final Map<String, RuntimeException> failed = new LinkedHashMap<>();
 
     /* The caller holds the replica's lock. */
     private Export(Replies replies, Consumer<byte[]> out) {
@@ -47,9 +52,11 @@ public final class Export {
         objects = new FrozenObjects(replies.state, replies.lock, messages.unfinished);
     }
 
-    /** Passes on the messages of the present state. The caller does not hold the replica's lock. */
-    public static void write(Replies replies, Consumer<byte[]> out) {
-        replies.lock.call(() -> new Export(replies, out)).write();
+    /** Passes on the messages of the present state, and returns the objects that they lack, with the reasons. The caller does not hold the replica's lock. */
+    public static Map<String, RuntimeException> write(Replies replies, Consumer<byte[]> out) {
+        Export export = replies.lock.call(() -> new Export(replies, out));
+        export.write();
+        return export.failed;
     }
 
     private void write() {
@@ -75,10 +82,10 @@ public final class Export {
         }
         if (batch == null) {
             addWithGroup(name, named);
-        } else if (messages.isScan && batch != messages.batch() && !failed.contains(name)) {
+        } else if (messages.isScan && batch != messages.batch() && !failed.containsKey(name)) {
             named.forEach(this::addReceipt);
         }
-        if (messages.isScan && failed.contains(name)) {
+        if (messages.isScan && failed.containsKey(name)) {
             messages.skip(name);
         } else if (seen != null) {
             messages.endBatchAfter(name, seen);
@@ -144,13 +151,28 @@ public final class Export {
         try {
             addRow(
                     object,
-                    object.content().whole(isOfGroup ? replies.rowCodecs.together() : replies.rowCodecs.alone()));
+                    readBack(
+                            object,
+                            object.content()
+                                    .whole(isOfGroup ? replies.rowCodecs.together() : replies.rowCodecs.alone())));
         } catch (LimitExceededException tooLarge) {
             return false;
         } catch (RuntimeException failure) { // a failing application value must not block the other objects
             withhold(object, failure);
         }
         return true;
+    }
+
+    /* Keys that were changed until they are equal can be encoded, but an importer would refuse their object. */
+    private Message.Row readBack(Frozen object, Message.Row row) {
+        try {
+            object.entry().decode(row, codec, HybridTimestamp.MAX);
+        } catch (IncompatibleTypeException refusedByItsClass) {
+            // an importer keeps such an object until the class is corrected
+        } catch (CorruptDataException invalid) {
+            throw MessageSource.faultyValue(invalid);
+        }
+        return row;
     }
 
     /* The pieces go ahead of the batch, whose receipt proves that they were joined. */
@@ -162,7 +184,9 @@ public final class Export {
         while (pieces.hasNext()) {
             byte[] piece;
             try {
-                piece = replies.encode(pieces.next());
+                Message.Piece next = pieces.next();
+                readBack(object, next.row());
+                piece = replies.encode(next);
             } catch (RuntimeException failure) {
                 withhold(object, failure);
                 return;
@@ -186,7 +210,7 @@ public final class Export {
     }
 
     private void withhold(Frozen object, RuntimeException failure) {
-        failed.add(object.entry().name());
+        failed.put(object.entry().name(), failure);
         messages.withhold(object.entry(), failure);
     }
 }

@@ -12,6 +12,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.large.FrozenRow;
 import org.crdt4j.replica.lock.StateLock;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.MessageSource;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.KeptMessages;
@@ -47,7 +48,7 @@ final class FrozenObjects implements AutoCloseable {
             @Nullable VersionVector gone)
             implements Frozen {}
 
-    /** An object whose own type has thrown. */
+    /** An object whose own type has thrown, or that an importer would refuse. */
     record Failed(ObjectEntry<?, ?, ?> entry, VersionVector floor, RuntimeException failure) implements Frozen {}
 
     private final ReplicaState state;
@@ -131,7 +132,10 @@ final class FrozenObjects implements AutoCloseable {
         }
     }
 
-    private Unreadable asItCame(UnreadableEntry entry) {
+    private Frozen asItCame(UnreadableEntry entry) {
+        if (MessageSource.isFaultyValue(entry.reason())) {
+            return new Failed(entry, entry.floor(), entry.reason());
+        }
         KeptMessages messages = entry.messages();
         if (entry.isWhole()) {
             return new Unreadable(

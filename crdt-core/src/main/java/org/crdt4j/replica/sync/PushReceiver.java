@@ -24,6 +24,7 @@ import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.FutureTimes;
+import org.crdt4j.replica.store.MessageSource;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
@@ -93,6 +94,7 @@ final class PushReceiver {
 
         private final ObjectEntry<T, D, C> object;
         private final Decoded<D> content;
+        private boolean isKept;
 
         Applied(ObjectEntry<T, D, C> object, Message.Part message, Decoded<D> content) {
             super(object, message, object.contextOf(content.value()));
@@ -103,13 +105,22 @@ final class PushReceiver {
         @Override
         void join(Message.AnyPush event) {
             FutureTimes.note(state.settings().clock(), object, content.latestTimestamp());
-            state.join(object, content.value(), event.origin(), message.last());
+            try {
+                state.join(object, content.value(), event.origin(), message.last());
+            } catch (RuntimeException failure) {
+                if (!state.source().keepsAfterJoin(object, failure)) {
+                    throw failure;
+                }
+                isKept = true;
+                unreadable.keep(object, event, message, MessageSource.faultyValue(failure));
+            }
         }
 
         /* a retirement is never pushed, and a peer refuses a time that is too far ahead */
         @Override
         boolean canBeSentAgain() {
-            return !object.name().equals(Retirements.OBJECT)
+            return !isKept
+                    && !object.name().equals(Retirements.OBJECT)
                     && content.latestTimestamp().compareTo(latestAcceptable.get()) <= 0;
         }
     }
@@ -354,7 +365,8 @@ final class PushReceiver {
             ObjectEntry<T, D, C> entry, Message.Part part, Message.AnyPush event, DeltaSource deltas) {
         try {
             return new Applied<>(entry, part, deltas.deltaOf(entry, part.row()));
-        } catch (IncompatibleTypeException reason) {
+        } catch (RuntimeException failure) {
+            IncompatibleTypeException reason = state.source().afterDecoding(entry, failure);
             CausalContext context = unreadable.contextOf(part.row().content(), event.origin());
             return new Unreadable(entry, part, context, reason);
         }

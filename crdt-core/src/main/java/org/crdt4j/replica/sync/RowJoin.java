@@ -20,6 +20,7 @@ import org.crdt4j.replica.large.WholeRow;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.FutureTimes;
+import org.crdt4j.replica.store.MessageSource;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
@@ -87,10 +88,17 @@ public final class RowJoin implements Assemblies.Join {
         Decoded<D> decoded;
         try {
             decoded = FutureTimes.decode(entry, notAfter, latest -> entry.decode(row, state.codec(), latest));
-        } catch (IncompatibleTypeException reason) {
-            return keep(entry, WholeRow.of(row), header, reason);
+        } catch (RuntimeException failure) {
+            return keep(entry, WholeRow.of(row), header, state.source().afterDecoding(entry, failure));
         }
-        return join(entry, row, decoded, header);
+        try {
+            return join(entry, row, decoded, header);
+        } catch (RuntimeException failure) {
+            if (!state.source().keepsAfterJoin(entry, failure)) {
+                throw failure;
+            }
+            return keep(entry, WholeRow.of(row), header, MessageSource.faultyValue(failure));
+        }
     }
 
     /** Records which events have changed several of the rows. */

@@ -20,6 +20,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
@@ -33,6 +34,7 @@ import org.crdt4j.replica.large.WholeRow;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.FutureTimes;
+import org.crdt4j.replica.store.MessageSource;
 import org.crdt4j.replica.store.ObjectContext;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
@@ -158,7 +160,7 @@ public final class UnreadableObjects {
         }
         UnreadableEntry kept = prepare(entry.name(), entry.type().name(), entry.clock(), reason);
         if (state.objects().contains(entry)) {
-            WholeRow whole = encoded(entry);
+            WholeRow whole = encoded(MessageSource.isFaultyValue(reason) ? entry.withinItsClock() : entry);
             VersionVector seen = state.version().join(entry.floor());
             kept.add(Message.Rows.alone(whole.row(), seen), whole.otherPieces());
             state.replace(entry, kept);
@@ -305,13 +307,19 @@ public final class UnreadableObjects {
     /* does not retry for the same reason */
     private void readAgain(UnreadableEntry entry) {
         CrdtType<?, ?, ?> type = types.get(entry.type().name());
-        if (type == null || !entry.beginReading()) {
+        /* Trying after each stored message would take quadratic time. */
+        boolean isPostponed = state.source() != MessageSource.PEER && MessageSource.isFaultyValue(entry.reason());
+        if (type == null || isPostponed || !entry.beginReading()) {
             return;
         }
         try {
             read(entry, type);
+        } catch (CorruptDataException invalid) {
+            entry.because(MessageSource.faultyValue(invalid));
         } catch (CrdtException reason) {
             entry.because(reason);
+        } catch (RuntimeException ofApplication) {
+            entry.because(MessageSource.faultyValue(ofApplication));
         }
     }
 

@@ -2,6 +2,7 @@
 package org.crdt4j.replica.write;
 
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -41,6 +42,8 @@ public final class Updates {
 
     /* an upper bound for a delta of two short values */
     private static final int SHORT_CONTENT = 1 << 10;
+
+    private static final int MAX_ENCODINGS = 64;
 
     private final ReplicaState state;
     private final ReplicaLock lock;
@@ -312,7 +315,7 @@ public final class Updates {
         Announcement push;
         try {
             push = push(step, delta);
-        } catch (IllegalArgumentException | CrdtException refusal) {
+        } catch (IllegalArgumentException | CrdtException | ConcurrentModificationException refusal) {
             if (refusal instanceof LimitExceededException && large.isDivisible(entry, delta, step.clockBefore)) {
                 recordInPieces(step, delta);
                 return;
@@ -415,11 +418,24 @@ public final class Updates {
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Announcement push(Step<T, D, C> step, D delta) {
         ObjectEntry<T, D, C> entry = step.entry;
-        byte[] content = state.codec().plain().encode(entry.type().format(), delta);
+        byte[] content = contentOf(entry, delta);
         Message.Row row =
                 state.openings().stamp(Message.Row.ofDelta(entry.name(), entry.type(), content), step.first());
         return new Announcement(
                 new Message.Push(state.id(), step.first(), step.last(), previous(step.clockBefore), row));
+    }
+
+    /* Another thread may be changing a value that has passed its admission. A withdrawal would also lose the value that it has replaced. */
+    private <D extends Delta<D>> byte[] contentOf(ObjectEntry<?, D, ?> entry, D delta) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return state.codec().plain().encode(entry.type().format(), delta);
+            } catch (ConcurrentModificationException changed) {
+                if (attempt == MAX_ENCODINGS) {
+                    throw changed;
+                }
+            }
+        }
     }
 
     /** Returns the previous event of this replica on an object. One that was dropped with the object is at or below the floor. */

@@ -37,6 +37,7 @@ public final class Copies {
     public List<byte[]> stateOf(String space, LogRead whole, Consumer<Replica> compaction) {
         List<byte[]> state;
         VersionVector version;
+        int unreadable;
         /* The copy lives for a moment only, so it could never wait out a retention. */
         try (Replica copy = settings.replica(space).retention(Duration.ZERO).open()) {
             /* A device has to tell its server of removals, also after the database was restored. */
@@ -47,11 +48,14 @@ public final class Copies {
             compaction.accept(copy);
             byte[] unused = copy.digest(); // drops the empty objects
             version = copy.version();
+            unreadable = copy.unreadable().size();
             state = encode(copy);
         }
         try (Replica check = settings.replica(space).open()) {
             String problem = Replay.apply(check, state);
-            if (problem != null || !check.version().covers(version)) {
+            if (problem != null
+                    || !check.version().covers(version)
+                    || check.unreadable().size() > unreadable) {
                 throw new IllegalStateException("the state of space '" + space + "' cannot be encoded whole"
                         + (problem == null ? "" : ": " + problem));
             }

@@ -274,6 +274,25 @@ class DocumentsTest {
     }
 
     @Test
+    fun aChangeInPlaceIsWritten() {
+        data class Visit(val headers: MutableMap<String, String> = mutableMapOf(), val scores: IntArray = IntArray(1))
+        dublin.doc.update<Visit> { it.apply { headers["lang"] = "ga" } }
+        assertEquals(mapOf("lang" to "ga"), dublin.doc.read<Visit>().headers)
+
+        val own = Visit()
+        dublin.doc.write(own)
+        own.headers["lang"] = "es"
+        own.scores[0]++
+        dublin.doc.write(own)
+        dublin.deltasSince(madrid.version()).forEach { madrid.receive(it) }
+        madrid.doc.update<Visit> { it.apply { scores[0]++ } }
+        madrid.deltasSince(dublin.version()).forEach { dublin.receive(it) }
+
+        assertEquals(own.headers, madrid.doc.read<Visit>().headers)
+        assertEquals(2, dublin.doc.read<Visit>().scores[0])
+    }
+
+    @Test
     fun aFormDoesNotUndoADeletion() {
         val shown = Firm(Address("Cork", 1), 1)
         dublin.doc.write(shown)
