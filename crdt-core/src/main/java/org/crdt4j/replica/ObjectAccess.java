@@ -67,6 +67,11 @@ interface ObjectAccess {
     /** Returns the checks for values that are put into an object. */
     Admission admission(String object);
 
+    /** Whether the objects are a view that cannot be changed. */
+    default boolean isReadOnly() {
+        return false;
+    }
+
     /** Throws in a transaction, for changes that must be an event of their own. */
     void checkSingle();
 

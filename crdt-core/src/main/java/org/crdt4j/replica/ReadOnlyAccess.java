@@ -57,6 +57,11 @@ record ReadOnlyAccess(ObjectSource source, Object monitor) implements ObjectAcce
     }
 
     @Override
+    public boolean isReadOnly() {
+        return true;
+    }
+
+    @Override
     public void checkSingle() {
         throw readOnly();
     }

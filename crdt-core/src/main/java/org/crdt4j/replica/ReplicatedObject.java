@@ -95,7 +95,7 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     /** {@return the time of the replica's clock, or 0 in a read-only view} */
     @InternalApi
     public long wallMillis() {
-        return access instanceof ReadOnlyAccess ? 0 : admission().clock().wallMillis();
+        return access.isReadOnly() ? 0 : admission().clock().wallMillis();
     }
 
     /** {@return the identity under which the object is changed here} */

@@ -117,6 +117,12 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     /** Called before each change, so that a view can refuse it. */
     protected void checkChangeable() {}
 
+    /** {@return whether this is a view of the past, to which the present time does not apply} */
+    @InternalApi
+    protected boolean isPastVersion() {
+        return false;
+    }
+
     /**
      * Moves listeners to another replica. They first receive the calls that are still queued at the previous one, and then the difference
      * between the two, including the loss of changes that the replacement lacks.
@@ -533,6 +539,11 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         @Override
         public Admission admission(String object) {
             return use(object, replica -> replica.objects.admission(object));
+        }
+
+        @Override
+        public boolean isReadOnly() {
+            return isPastVersion();
         }
 
         @Override

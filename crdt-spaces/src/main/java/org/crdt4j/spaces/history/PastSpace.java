@@ -4,6 +4,7 @@ package org.crdt4j.spaces.history;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.RoutedObjects;
@@ -73,6 +74,12 @@ public final class PastSpace extends RoutedObjects {
 
     @Override
     protected void checkTogether(String object, String other) {}
+
+    @InternalApi
+    @Override
+    protected boolean isPastVersion() {
+        return true;
+    }
 
     @Override
     protected void checkChangeable() {
