@@ -34,8 +34,7 @@ public abstract class EventStream {
     public int size;
 
     private long count;
-    final Replica replica =
-            Replica.builder("events").time((InstantSource) this::now).open();
+    Replica replica;
 
     /** Takes the handle, which keeps its entries for a time. */
     abstract void open(Duration keep);
@@ -62,6 +61,7 @@ public abstract class EventStream {
     /** Creates the live entries. */
     @Setup
     public void fill() {
+        replica = Replica.builder("events").time((InstantSource) this::now).open();
         int events = size * eventsOfAnEntry();
         open(Duration.ofMillis(events));
         while (count < events) {
