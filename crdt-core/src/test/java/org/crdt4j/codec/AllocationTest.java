@@ -31,9 +31,12 @@ final class AllocationTest {
     private static final int SIZE = 20_000;
     private static final Codec CODEC = TypeCase.codec();
 
+    /** {@link Limits} says "about 400". The densest message takes about 385, and the rest is room for other JDKs. */
+    private static final int BYTES_PER_ITEM = 500;
+
     private static void assertAllocates(WireFormat<?> format, byte[] message, long items) {
         Allocation.assertAtMost(
-                400 * items + 4L * message.length + 10_000,
+                BYTES_PER_ITEM * items + 4L * message.length + 10_000,
                 () -> CODEC.decode(format, message),
                 "a message of " + message.length);
     }

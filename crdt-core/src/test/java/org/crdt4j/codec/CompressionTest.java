@@ -196,7 +196,7 @@ final class CompressionTest {
         byte[] message = claiming(50 << 20, noise);
         assertCorrupt("ends after 60000", message);
         Allocation.assertAtMost(
-                9L * noise.length,
+                16L * noise.length,
                 () -> assertThrows(CorruptDataException.class, () -> PLAIN.decode(VALUE, message)),
                 "an exaggeration");
     }

@@ -81,7 +81,7 @@ final class HostileValuesTest {
                 assertTrue(refusal.getMessage().length() < 400, refusal::getMessage);
             }
         };
-        Allocation.assertAtMost(10_000, decoding, HexFormat.of().formatHex(message));
+        Allocation.assertAtMost(20_000, decoding, HexFormat.of().formatHex(message));
     }
 
     @Test

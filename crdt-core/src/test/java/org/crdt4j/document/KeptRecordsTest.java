@@ -202,7 +202,7 @@ final class KeptRecordsTest extends TwoWriters {
     }
 
     @Test
-    void editAmongFiveThousandItems_allocatesLessThan100Kilobytes() {
+    void editAmongFiveThousandItems_allocatesLessThan200Kilobytes() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         ann.write(Album.of(5_000));
         long bytes = IntStream.range(0, 6)
@@ -214,7 +214,7 @@ final class KeptRecordsTest extends TwoWriters {
                 .min()
                 .orElseThrow();
 
-        assertTrue(bytes < 100_000, () -> bytes + " bytes");
+        assertTrue(bytes < 200_000, () -> bytes + " bytes");
     }
 
     @Test

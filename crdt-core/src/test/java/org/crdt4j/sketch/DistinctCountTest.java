@@ -69,7 +69,7 @@ class DistinctCountTest {
     @ParameterizedTest
     @CsvSource({"8,300", "8,20000", "12,100", "12,3000", "12,5000", "12,200000", "14,50000"})
     void estimates_areAsGoodAsPromised(int precision, int elements) {
-        int sketches = Scale.of(10);
+        int sketches = Math.max(3, Scale.of(10));
         double squares = 0;
         double promised = new DistinctCount(precision).standardError();
         for (int seed = 0; seed < sketches; seed++) {
