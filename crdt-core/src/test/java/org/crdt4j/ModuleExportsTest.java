@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A public package is exported, an inner one never. */
+@Tag("slow")
 final class ModuleExportsTest {
     private static final Set<String> INNER =
             Set.of("org.crdt4j.internal", "org.crdt4j.forms", "org.crdt4j.codec.kryo", "org.crdt4j.platform");

@@ -46,6 +46,7 @@ import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.replica.BuiltinTypes;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.sequence.Text;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -247,6 +248,7 @@ class LostChangesTest {
     }
 
     @Test
+    @Tag("slow")
     void methodsThatOnlyPrepareAnOperation_areMarked() {
         List<Method> preparing = PlainTypes.operationBased().stream()
                 .flatMap(each -> Arrays.stream(each.type().create().getClass().getMethods()))

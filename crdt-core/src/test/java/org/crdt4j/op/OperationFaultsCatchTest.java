@@ -34,6 +34,7 @@ import org.crdt4j.set.TwoPhaseSetLawsTest;
 import org.crdt4j.testkit.LawViolation;
 import org.crdt4j.testkit.OperationLaws;
 import org.crdt4j.testkit.Subject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults in the operations of each kind of type, which the laws must detect. */
@@ -81,6 +82,7 @@ final class OperationFaultsCatchTest {
 
     /* every replica that has seen the remove has also seen what it should have named, and will name both */
     @Test
+    @Tag("slow")
     void removeWinsRemoveThatNamesNothing_onlyLeavesDotsBehind() {
         OperationLaws.of(
                         OpRemoveWinsSetLawsTest.oneByOne(),

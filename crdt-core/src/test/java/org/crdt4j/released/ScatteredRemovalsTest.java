@@ -11,6 +11,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -68,6 +69,7 @@ final class ScatteredRemovalsTest {
     }
 
     @Test
+    @Tag("slow")
     void release_getsAListThoughItWouldTakeASummary() {
         thinOut(today, old);
         Conversation.between(today, old);

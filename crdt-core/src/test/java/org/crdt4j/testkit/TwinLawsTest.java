@@ -110,6 +110,7 @@ final class TwinLawsTest {
     }
 
     @Test
+    @Tag("slow")
     void law_findsAValueThatForgettingHasChanged_ofWhichTheApplicationIsTold() {
         List<LateChange> told = new ArrayList<>();
         TwinLaws laws = of("maps").replicas(builder -> builder.forgetAfter(WEEK).onLateChange(told::add));

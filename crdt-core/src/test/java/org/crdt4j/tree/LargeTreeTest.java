@@ -17,9 +17,11 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.tree.TreeOperation.Move;
 import org.crdt4j.tree.TreeOperation.Remove;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ten thousand nodes, and three replicas that move them without receiving each other's operations. */
+@Tag("slow")
 final class LargeTreeTest {
 
     private static final int NODES = 10_000;
