@@ -2,10 +2,16 @@
 package org.crdt4j.replica.expiry;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -22,7 +28,7 @@ final class Rescue {
     /* an object whose clock stays ahead of the version, because an event was lost with its author, must not collect stores without end */
     private static final int MOST_STORES = 64;
 
-    /* more waiting objects than these are visited only at intervals during a long answer */
+    /* more due objects than these are visited only at intervals during a long answer */
     private static final int FEW = 256;
     private static final long NANOS_BETWEEN_VISITS = TimeUnit.SECONDS.toNanos(2);
 
@@ -35,7 +41,13 @@ final class Rescue {
     private final ExpiryLog log;
     private final OwnWrites own;
     private final Reviver reviver;
-    private final Map<Key, Waiting> waiting = new LinkedHashMap<>();
+    private final Map<Key, Waiting> waiting = new HashMap<>();
+
+    /* The notes of a batch arrive before its deletions, each of which is a message. So a waiting object is either due for a visit, or is
+     * filed under the author and the number of the event of each of its notes. */
+    private final Set<Key> due = new LinkedHashSet<>();
+    private final Map<ReplicaId, NavigableMap<Long, Set<Key>>> byEvent = new LinkedHashMap<>();
+
     private boolean isOpen;
     private long visitedAt;
 
@@ -47,6 +59,7 @@ final class Rescue {
     }
 
     private Waiting waitingFor(Key key) {
+        due.add(key);
         return waiting.computeIfAbsent(key, first -> new Waiting(new ArrayList<>(1), new ArrayList<>(0)));
     }
 
@@ -114,21 +127,51 @@ final class Rescue {
 
     /** Acts on the notes whose events have arrived. A replica that must not make events keeps them for later. */
     void run(long now, boolean mayWrite) {
-        if (waiting.isEmpty()
-                || (waiting.size() > FEW && !state.beyond().isEmpty() && now - visitedAt < NANOS_BETWEEN_VISITS)) {
+        if (!byEvent.isEmpty()) {
+            markArrivedAsDue();
+        }
+        if (due.isEmpty()
+                || (due.size() > FEW && !state.beyond().isEmpty() && now - visitedAt < NANOS_BETWEEN_VISITS)) {
             return;
         }
         visitedAt = now;
-        for (Key key : List.copyOf(waiting.keySet())) {
+        for (Key key : List.copyOf(due)) {
+            Waiting object = waiting.get(key);
+            if (object == null || postpone(key, object.notes)) {
+                due.remove(key);
+                continue;
+            }
             ObjectEntry<?, ?, ?> entry = find(key);
             if (entry == null || isSettled(entry)) {
-                visit(key, entry, mayWrite);
+                visit(key, object, entry, mayWrite);
             }
         }
     }
 
-    private void visit(Key key, @Nullable ObjectEntry<?, ?, ?> entry, boolean mayWrite) {
-        Waiting object = waitingFor(key);
+    private void markArrivedAsDue() {
+        byEvent.forEach((author, events) -> {
+            Map<Long, Set<Key>> arrived = events.headMap(state.version().get(author), true);
+            arrived.values().forEach(due::addAll);
+            arrived.clear();
+        });
+        byEvent.values().removeIf(Map::isEmpty);
+    }
+
+    /* Files an object under the events of its notes if all of these are missing, and returns whether it did. */
+    private boolean postpone(Key key, List<Note> notes) {
+        if (notes.isEmpty() || notes.stream().anyMatch(this::hasArrived)) {
+            return false;
+        }
+        for (Note note : notes) {
+            ReplicaId author = note.author();
+            byEvent.computeIfAbsent(author, first -> new TreeMap<>())
+                    .computeIfAbsent(note.events().get(author), first -> new LinkedHashSet<>(2))
+                    .add(key);
+        }
+        return true;
+    }
+
+    private void visit(Key key, Waiting object, @Nullable ObjectEntry<?, ?, ?> entry, boolean mayWrite) {
         List<Note> arrived = object.notes.stream().filter(this::hasArrived).toList();
         List<Before> states = lastBefore(arrived, object.states).stream()
                 .map(before -> isOutdated(before, arrived) ? Before.UNKNOWN : before)
@@ -141,6 +184,7 @@ final class Rescue {
         object.notes.removeIf(this::hasArrived);
         if (object.notes.isEmpty()) {
             waiting.remove(key);
+            due.remove(key);
         } else if (!arrived.isEmpty()) {
             object.states.clear();
         }
