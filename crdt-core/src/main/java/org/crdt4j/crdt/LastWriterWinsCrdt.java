@@ -37,7 +37,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
      * made here: the clock is advanced past the removal, and after a local compaction an explicit earlier time is refused if no write of
      * the key is left to compare with. */
 
-    private HybridTimestamp forgottenUntil = HybridTimestamp.ZERO;
+    private @Nullable HybridTimestamp forgottenUntil;
 
     /**
      * Creates a live object over a store.
@@ -205,7 +205,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
      * @throws IllegalArgumentException if the key is unknown and the time is not later than that of the compacted removals
      */
     public final void checkOrder(K key, HybridTimestamp time) {
-        if (time.compareTo(forgottenUntil) <= 0 && store().get(key) == null) {
+        if (forgottenUntil != null && time.compareTo(forgottenUntil) <= 0 && store().get(key) == null) {
             throw new IllegalArgumentException("a write as of " + time + " can no longer be ordered: removals until "
                     + forgottenUntil + " were compacted; compact only when no older writes can come");
         }
@@ -340,7 +340,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
             return false;
         }
         if (isPromised) {
-            forgottenUntil = forgottenUntil.max(time);
+            forgottenUntil = forgottenUntil == null ? time : forgottenUntil.max(time);
         } else if (stability.isByAge()) {
             writes.forEachDot(stability::discard);
             return false;
