@@ -17,7 +17,7 @@ public class OwnTransport {
         return replies;
     }
 
-    /** The client calls this at intervals. Afterwards both have the same data, except for refused changes. */
+    /** The client calls this at intervals. Each side gets changes that it lacks. */
     public static void exchange(Replica replica, Function<byte[], List<byte[]>> send) {
         Deque<byte[]> messages = new ArrayDeque<>(List.of(replica.digest()));
         while (!messages.isEmpty()) {
