@@ -40,6 +40,7 @@ import org.crdt4j.replica.store.Published;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Visibility;
 import org.crdt4j.replica.types.Traces;
+import org.crdt4j.replica.unreadable.UnreadableEntry;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Draft;
@@ -271,11 +272,16 @@ final class LiveObjects implements ObjectAccess {
     /** Returns a page of the names of the objects that are not empty. */
     List<String> names(String prefix, String after, int limit) {
         return lock.reading(() -> objects.startingWith(prefix, after)
-                .filter(entry -> entry.isListed() && !entry.name().equals(after))
+                .filter(entry -> isListed(entry) && !entry.name().equals(after))
                 .map(ObjectEntry::name)
                 .distinct()
                 .limit(limit)
                 .toList());
+    }
+
+    /* An application finds its stage registers by their names, and may declare their stages only with the first handle. */
+    static boolean isListed(ObjectEntry<?, ?, ?> entry) {
+        return entry instanceof UnreadableEntry kept ? kept.lacksOnlyStages() : entry.isListed();
     }
 
     /** Returns the value of an object of any type, in its plain form. Values are immutable, so they are converted without the lock. */
@@ -291,12 +297,9 @@ final class LiveObjects implements ObjectAccess {
             return objects.withContent(object).stream()
                     .filter(entry -> !hasOnlyMarks(entry))
                     .findFirst()
-                    .map(entry -> {
-                        entry.whyUnreadable().ifPresent(refusal -> {
-                            throw refusal;
-                        });
-                        return entry.hold(LiveObjects::valueForPlainForm);
-                    });
+                    .map(entry -> entry instanceof UnreadableEntry kept
+                            ? kept.keptValue(admission(object).codec())
+                            : entry.hold(LiveObjects::valueForPlainForm));
         });
         return value.map(PlainValues::of);
     }

@@ -110,7 +110,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public Set<String> names() {
         return wiring.lock.call(() -> {
             Set<String> names = new TreeSet<>();
-            wiring.state.objects().forEachVisible(entry -> names.add(entry.name()));
+            wiring.state
+                    .objects()
+                    .startingWith("")
+                    .filter(LiveObjects::isListed)
+                    .forEach(entry -> names.add(entry.name()));
             return names;
         });
     }
@@ -148,7 +152,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * booleans. A set is a sorted list, a document or a record a map by field name, and a time, an enum or a UUID a string.
      *
      * @return the value; empty if the object is. Of {@linkplain #typeConflicts two types} under the name, all replicas show the same
-     * @throws org.crdt4j.error.IncompatibleTypeException if the object is {@linkplain #unreadable unreadable} here
+     * @throws org.crdt4j.error.IncompatibleTypeException if the object is {@linkplain #unreadable unreadable} here, unless it is a
+     *     {@linkplain #stageRegister stage register} whose stages are not declared yet
      */
     public Optional<Object> plainValue(String object) {
         return objects.plainValue(object);

@@ -135,7 +135,7 @@ class RegisterHandlesTest {
         eu.stageRegister("order-1", "order", ORDER).advance("paid");
         List<byte[]> messages = eu.deltasSince(us.version());
         messages.forEach(us::receive);
-        assertEquals(Set.of(), us.names());
+        assertEquals(Set.of("order-1"), us.names());
         assertEquals(eu.version(), us.version());
         Replica asia =
                 Replica.builder("asia").type(StageRegister.of("order", ORDER)).open();

@@ -46,7 +46,7 @@ class UnreadableObjectsTest {
         pushes.forEach(old::receive);
         assertEquals(Set.of("a"), old.set("tags").snapshot());
         assertEquals(young.version(), old.version());
-        assertEquals(Set.of("tags"), old.names());
+        assertEquals(Set.of("order", "tags"), old.names());
         assertEquals(
                 List.of("order"), old.unreadable().stream().map(Refusal::object).toList());
         assertEquals("sent", order(old).stage());

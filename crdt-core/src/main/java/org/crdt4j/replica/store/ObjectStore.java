@@ -318,11 +318,6 @@ public final class ObjectStore {
         return entry.isIndexed;
     }
 
-    /** Passes on the objects with visible content. */
-    public void forEachVisible(Consumer<ObjectEntry<?, ?, ?>> action) {
-        startingWith("").filter(ObjectEntry::isListed).forEach(action);
-    }
-
     /** Returns the application's objects with a name prefix, sorted, including invisible ones. */
     public Stream<ObjectEntry<?, ?, ?>> startingWith(String prefix) {
         return startingWith(prefix, prefix);

@@ -34,6 +34,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     private final KeptMessages messages;
     private CrdtException reason;
     private boolean isRead;
+    private boolean isTypeKnown;
 
     public UnreadableEntry(String name, String typeName, ReplicaContext context, CrdtException reason) {
         super(name, new UnknownType(typeName), new Content(), context);
@@ -58,10 +59,11 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         isRead = false;
     }
 
-    /** Whether a message has arrived since the previous call. */
+    /** Whether a message has arrived since the previous call. The caller knows the type. */
     public boolean beginReading() {
         boolean isNew = !isRead;
         isRead = true;
+        isTypeKnown = true;
         return isNew;
     }
 
@@ -87,6 +89,23 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     public IncompatibleTypeException refusal() {
         return new IncompatibleTypeException(
                 ObjectNames.quoted(name()) + " cannot be read here, and is kept as it came: " + reason.getMessage());
+    }
+
+    /** Whether this is a stage register whose stages are not declared yet. */
+    public boolean lacksOnlyStages() {
+        return !isTypeKnown && KeptStages.isRegister(type().name()) && !isEmpty();
+    }
+
+    /**
+     * Returns what can be said of the value of a register that {@linkplain #lacksOnlyStages lacks only its stages}.
+     *
+     * @throws IncompatibleTypeException for any other object
+     */
+    public Object keptValue(Codec codec) {
+        if (!lacksOnlyStages()) {
+            throw refusal();
+        }
+        return KeptStages.valueOf(messages, codec);
     }
 
     @Override

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.unreadable;
+
+import java.util.List;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.WireFormat;
+
+/**
+ * Reads a stage register whose stages the application has not declared yet. Its messages have the names of stages, but not their order, so
+ * different names cannot be joined. Even the last advance of one writer may name an earlier stage, or one on another path.
+ */
+final class KeptStages {
+
+    private KeptStages() {}
+
+    static boolean isRegister(String typeName) {
+        return typeName.equals("stage-register") || typeName.startsWith("stage-register(");
+    }
+
+    /** Returns the stage if the messages name only one, and otherwise the sorted list of their stages. */
+    static Object valueOf(KeptMessages messages, Codec codec) {
+        List<String> stages = messages.contents().stream()
+                .map(content -> codec.decode(WireFormat.value(), content).toString())
+                .distinct()
+                .sorted()
+                .toList();
+        return stages.size() == 1 ? stages.get(0) : stages;
+    }
+}
