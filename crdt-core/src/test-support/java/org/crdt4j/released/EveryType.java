@@ -103,7 +103,8 @@ public final class EveryType {
         return Replica.builder(name)
                 .codec(codec)
                 .type(StageRegister.of("orders", STAGES))
-                .time(TIME);
+                .time(TIME)
+                .ticker(() -> 0);
     }
 
     /** Changes each object, in a way that differs from that of other writers. */

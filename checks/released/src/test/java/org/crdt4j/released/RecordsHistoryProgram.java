@@ -72,6 +72,7 @@ public final class RecordsHistoryProgram implements AnyRecords {
             replicas.add(Replica.builder("replica-" + id)
                     .id(ReplicaId.of(id))
                     .time(() -> Instant.ofEpochSecond(seconds))
+                    .ticker(() -> seconds * 1_000_000_000L)
                     .open());
         }
         replicas.get(0).document("doc").write(created(model, "", 1));

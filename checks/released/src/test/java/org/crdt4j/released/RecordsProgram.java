@@ -90,6 +90,7 @@ final class RecordsProgram {
     private static Replica open(String name) {
         return Replica.builder(name)
                 .time(() -> Instant.parse("2020-01-01T00:00:00Z"))
+                .ticker(() -> 0)
                 .open();
     }
 }

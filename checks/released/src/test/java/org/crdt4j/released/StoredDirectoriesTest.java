@@ -68,10 +68,17 @@ final class StoredDirectoriesTest {
                 "0.6.0-killed",
                 "0.6.0-torn",
                 "0.6.0-pieces",
+                "0.7.0-clean",
+                "0.7.0-crashed",
+                "0.7.0-generations",
+                "0.7.0-killed",
+                "0.7.0-torn",
+                "0.7.0-pieces",
                 "0.3.0-compacted",
                 "0.4.0-compacted",
                 "0.5.0-compacted",
-                "0.6.0-compacted"
+                "0.6.0-compacted",
+                "0.7.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);

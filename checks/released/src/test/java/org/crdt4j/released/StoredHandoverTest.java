@@ -47,6 +47,7 @@ final class StoredHandoverTest {
         return Replica.builder("pod")
                 .id(ReplicaId.of(id))
                 .time(() -> Instant.parse("2020-01-01T00:00:00Z"))
+                .ticker(() -> 0)
                 .open();
     }
 

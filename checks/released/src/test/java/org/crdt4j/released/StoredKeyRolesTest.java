@@ -57,6 +57,7 @@ final class StoredKeyRolesTest {
     private static Replica open(String name) {
         return Replica.builder(name)
                 .time(() -> Instant.parse("2020-01-01T00:00:00Z"))
+                .ticker(() -> 0)
                 .open();
     }
 

@@ -29,7 +29,9 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
             ReleasedVersion.V0_5_0,
             Instant.parse("2020-12-30T00:00:00Z"),
             ReleasedVersion.V0_6_0,
-            Instant.parse("2020-12-31T00:00:00Z"));
+            Instant.parse("2020-12-31T00:00:00Z"),
+            ReleasedVersion.V0_7_0,
+            Instant.parse("2021-01-01T00:00:00Z"));
 
     @Test
     void refusedWork_isReadable_andIsNotSentToAServerWithoutTheRule() throws Exception {
