@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.crdt4j.platform.Reflection;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +68,11 @@ final class ContainerCopies {
                 : original instanceof ReadOnlyList
                         || original instanceof ReadOnlySet
                         || original instanceof ReadOnlyMap;
-        if (cannotBeDeclared && hasGeneralForm(original)) {
+        if (original instanceof EnumSet<?> constants) {
+            return constants.clone();
+        } else if (cannotBeDeclared && original instanceof ConcurrentNavigableMap<?, ?> range) {
+            return filled(new ConcurrentSkipListMap<>(range.comparator()), parts);
+        } else if (cannotBeDeclared && hasGeneralForm(original)) {
             return Mutability.of(original).isReadOnlyContainer() ? readOnly(original, parts) : general(original, parts);
         } else if (original instanceof Cloneable) {
             return filled(type.getMethod("clone").invoke(original), parts);
