@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VirtualWaiters {
 
+    private static final long RECHECK_NANOS = 200_000;
     private static final long FIRST_PAUSE_NANOS = 1_000_000;
     private static final long PROBED_PAUSE_NANOS = 8 * FIRST_PAUSE_NANOS;
     private static final long LONGEST_PAUSE_NANOS = 256 * FIRST_PAUSE_NANOS;
@@ -81,6 +82,9 @@ public final class VirtualWaiters {
             } else if (probe != null && probe.isAlive()) { // this thread has a carrier, and others get none
                 pause = PROBED_PAUSE_NANOS;
                 waitWithSpareCarrier(Math.min(pause, nanos - waited));
+                /* The probe may only have been late. A thread that is not pinned must then give up its carrier, which runs the next probe. */
+                probe = Pinning.startProbe();
+                LockSupport.parkNanos(this, RECHECK_NANOS);
             } else {
                 probe = pause >= PROBED_PAUSE_NANOS ? Pinning.startProbe() : null;
                 LockSupport.parkNanos(this, Math.min(pause, nanos - waited));
