@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,13 @@ public final class VirtualWaiters {
             alone.awaitUninterruptibly(waited -> future.isDone());
         }
         return future.join();
+    }
+
+    /** Lets a thread that may be pinned wait for a state that nothing signals. Other threads return at once, and wait in their usual way. */
+    public static void poll(BooleanSupplier isReached) throws InterruptedException {
+        if (Pinning.affectsCurrentThread()) {
+            new VirtualWaiters().await(waited -> isReached.getAsBoolean(), Long.MAX_VALUE);
+        }
     }
 
     /** Repeats an attempt until it succeeds, and returns false if the time is over first. The attempt gets the nanoseconds waited so far. */

@@ -173,6 +173,10 @@ final class PinnedThreads {
         });
         pinBothCarriers(() -> pass(lock));
         pinBothCarriers(() -> assertEquals("row", VirtualWaiters.join(loaded)));
+        pinBothCarriers(() -> {
+            VirtualWaiters.poll(loaded::isDone);
+            assertTrue(loaded.isDone());
+        });
         database.complete("row");
         awaitAll();
     }

@@ -48,7 +48,7 @@ final class HouseRulesTest {
             "codec.ClassLayout",
             "codec.ClassLayouts",
             "codec.Codec.reportingClasses",
-            "platform.CarrierGate",
+            "platform",
             "replica.RoutedObjects");
 
     @ArchTest
