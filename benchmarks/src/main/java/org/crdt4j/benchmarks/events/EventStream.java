@@ -22,6 +22,7 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /** Punctual events, one in each millisecond of virtual time. The upkeep between two batches keeps the number of live entries constant. */
 @State(Scope.Thread)
+@SuppressWarnings("NullAway.Init") // JMH calls the setup first
 public abstract class EventStream {
 
     static final int BATCH = 100;

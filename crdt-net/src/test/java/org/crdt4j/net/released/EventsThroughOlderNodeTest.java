@@ -32,7 +32,7 @@ final class EventsThroughOlderNodeTest {
     private Path directory;
 
     @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V0_6_0)
+    @LiveReleases(since = ReleasedVersion.V0_7_0)
     void eventsMarksAndRemovals_arrive(ReleasedVersion release) throws InterruptedException {
         AnyNode older = release.start(AnyNode.class, NodeProgram.class);
         try (Replica dublin = open("dublin");

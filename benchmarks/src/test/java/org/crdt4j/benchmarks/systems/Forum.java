@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.systems;
+
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import org.crdt4j.events.Action;
+import org.crdt4j.events.Arrival;
+import org.crdt4j.events.Feed;
+import org.crdt4j.replica.Replica;
+
+/** Posts and replies, which are edited and deleted. A reader goes through all pages. */
+final class Forum implements Application {
+
+    private static final Duration KEEP = Duration.ofDays(7);
+    private static final int PAGE = 25;
+
+    /* Events are near multiples of ten minutes, so the clocks of all nodes end a wait in the same step. */
+    private static final Duration REPLY_WAIT = Duration.ofMinutes(305);
+
+    private static Feed<Integer> feed(Replica replica) {
+        return Feed.<Integer>of(replica, "feed", LATENESS, KEEP).withReplyWait(REPLY_WAIT);
+    }
+
+    @Override
+    public void produce(int number, Instant time, Random random, Consumer<Event> queue) {
+        String id = "post-" + number;
+        String parent = random.nextBoolean() ? "" : "post-" + (number - 1 - random.nextInt(8));
+        queue.accept(new Event(Event.Kind.POSTED, id, parent, random.nextInt(), time));
+        for (int hours = 1; random.nextInt(4) == 0; hours++) {
+            queue.accept(new Event(Event.Kind.EDITED, id, "", random.nextInt(), time.plus(Duration.ofHours(hours))));
+        }
+        if (random.nextInt(8) == 0) {
+            queue.accept(new Event(Event.Kind.DELETED, id, "", 0, time.plusSeconds(1L << random.nextInt(21))));
+        }
+    }
+
+    @Override
+    public Arrival consume(Replica replica, Event event) {
+        Feed<Integer> feed = feed(replica);
+        return switch (event.kind()) {
+            case EDITED -> feed.edit(event.id(), event.number(), event.time());
+            case DELETED -> feed.delete(event.id(), event.time());
+            default ->
+                event.detail().isEmpty()
+                        ? feed.post(event.id(), event.number(), event.time())
+                        : feed.reply(event.id(), event.detail(), event.number(), event.time());
+        };
+    }
+
+    @Override
+    public void upkeep(Node node, Action<Object> outbox, Consumer<Event> queue) {
+        feed(node.replica()).upkeep();
+    }
+
+    @Override
+    public void check(Node node, List<Event> ledger) {
+        Map<String, List<Event>> posts = Event.byId(ledger);
+        Instant now = node.now();
+        List<Feed.Post<Integer>> expected = ledger.stream()
+                .filter(event -> event.kind() == Event.Kind.POSTED
+                        && !event.time().plus(KEEP).isBefore(now))
+                .filter(post -> !isDeleted(posts.get(post.id())) && !waits(post, posts, now))
+                .sorted(Comparator.comparing(Event::time)
+                        .thenComparing(Event::id)
+                        .reversed())
+                .map(post -> shown(post, Event.latest(Event.Kind.EDITED, posts.get(post.id()))))
+                .toList();
+        Feed<Integer> feed = feed(node.replica());
+        List<Feed.Post<Integer>> read = new ArrayList<>();
+        List<Feed.Post<Integer>> page = feed.newest(PAGE);
+        while (read.addAll(page)) {
+            page = feed.before(page.get(page.size() - 1).cursor(), PAGE);
+        }
+        assertIterableEquals(expected, read);
+    }
+
+    private static boolean isDeleted(List<Event> events) {
+        return Event.latest(Event.Kind.DELETED, events).isPresent();
+    }
+
+    private static boolean waits(Event post, Map<String, List<Event>> posts, Instant now) {
+        List<Event> ofParent = posts.getOrDefault(post.detail(), List.of());
+        if (post.detail().isEmpty() || post.time().plus(REPLY_WAIT).isBefore(now) || isDeleted(ofParent)) {
+            return false;
+        }
+        return Event.latest(Event.Kind.POSTED, ofParent)
+                .map(parent -> waits(parent, posts, now))
+                .orElse(true);
+    }
+
+    private static Feed.Post<Integer> shown(Event post, Optional<Event> edit) {
+        Optional<String> parent = Optional.of(post.detail()).filter(id -> !id.isEmpty());
+        return new Feed.Post<>(post.id(), edit.orElse(post).number(), post.time(), parent, edit.map(Event::time));
+    }
+}
