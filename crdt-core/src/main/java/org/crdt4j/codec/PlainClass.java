@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.crdt4j.codec.kryo.PlainObjects;
+import org.crdt4j.internal.InstanceNotes;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.Shrinking;
 import org.crdt4j.platform.Logger;

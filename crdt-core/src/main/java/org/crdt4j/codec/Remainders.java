@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import org.crdt4j.internal.InstanceNotes;
 import org.jspecify.annotations.Nullable;
 
 /**

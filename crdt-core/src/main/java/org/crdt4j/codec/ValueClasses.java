@@ -18,6 +18,7 @@ import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.internal.InstanceNotes;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;

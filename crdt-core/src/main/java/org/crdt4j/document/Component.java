@@ -222,7 +222,7 @@ final class Component {
                             + " its type parameter: read the enclosing record");
         }
         if (whereAbsent != null) {
-            return new Read.Value(field.form().unshared(whereAbsent));
+            return new Read.Value(field.form().unsharedDefault(whereAbsent));
         }
         if (ignoresDefault) {
             advice.onIgnoredDefault(history.whereAbsent());
@@ -244,7 +244,7 @@ final class Component {
     Read withoutKotlinDefault(int depth) {
         return isRequiredRecord()
                 ? field.nested().absent(depth + 1)
-                : new Read.Value(orElse == null ? null : field.form().unshared(orElse));
+                : new Read.Value(orElse == null ? null : field.form().unsharedDefault(orElse));
     }
 
     boolean isRequiredRecord() {

@@ -202,7 +202,7 @@ public final class Document
         return lacksRecord(Policy.ofAny(type)) ? Optional.empty() : Optional.of(readAny(type));
     }
 
-    /** Returns whether a read with a policy has ever given a record that the application could change. */
+    /** Returns whether a read with a policy has ever given a record that a second read must not share. */
     @InternalApi
     public boolean hasReadMutable(Policy<?> policy) {
         return bound(policy).hasMutableRecords();
@@ -266,27 +266,36 @@ public final class Document
 
     /** Like the other form, for the record of a policy. */
     @InternalApi
-    @SuppressWarnings("ReferenceEquality") // a change that returns its argument creates no record
     public <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAny(
             Policy<?> policy, UnaryOperator<T> change, BiConsumer<T, T> check) {
         OutermostRecord stored = new OutermostRecord(this, policy);
-        Read read = stored.read();
-        T before = cast(read.orThrow());
-        T argument = cast(MutableRecords.copyOf(bound(policy), before));
-        T after = change.apply(argument);
-        check.accept(before, after);
-        return stored.write(Purpose.UPDATE, read, after == argument && read.is(after) ? before : after);
+        MutableRecords.Update update =
+                MutableRecords.update(this, bound(policy), stored.readStored().orThrow(), it -> change.apply(cast(it)));
+        check.accept(cast(update.before()), cast(update.after()));
+        return stored.write(Purpose.UPDATE, new Read.Value(update.before()), update.after());
     }
 
     /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
     @InternalApi
     public Causal<DotMap<Field, KeyStore<FieldStore>>> writeAny(Object before, Object after) {
+        return writeAny(before, after, stored -> {});
+    }
+
+    /** Like the other form. The check gets the record that is compared with the new one, before anything is written. */
+    @InternalApi
+    public Causal<DotMap<Field, KeyStore<FieldStore>>> writeAny(Object before, Object after, Consumer<Object> check) {
         if (before.getClass() != after.getClass()) {
             throw new IllegalArgumentException("a " + before.getClass().getName() + " cannot be compared with a "
                     + after.getClass().getName());
         }
-        return new OutermostRecord(this, Policy.ofAny(after.getClass()))
-                .write(Purpose.CHANGE, new Read.Value(before), after);
+        return writeChange(Policy.ofAny(after.getClass()), before, after, check);
+    }
+
+    private Causal<DotMap<Field, KeyStore<FieldStore>>> writeChange(
+            Policy<?> policy, Object before, Object after, Consumer<Object> check) {
+        Object stored = MutableRecords.asLastStored(this, bound(policy), before);
+        check.accept(stored);
+        return new OutermostRecord(this, policy).write(Purpose.CHANGE, new Read.Value(stored), after);
     }
 
     /** Writes only the changed values of a record to this empty document, so that the caller can check whether they can be sent. */
@@ -333,7 +342,7 @@ public final class Document
      */
     public <R extends Record> Causal<DotMap<Field, KeyStore<FieldStore>>> write(Policy<R> policy, R record) {
         OutermostRecord stored = new OutermostRecord(this, policy);
-        return stored.write(Purpose.REPLACEMENT, stored.read(), record);
+        return stored.write(Purpose.REPLACEMENT, stored.readStored(), record);
     }
 
     /**
@@ -344,7 +353,7 @@ public final class Document
     @SuppressWarnings("ReferenceEquality") // an equal document may be that of a trial
     public Consumer<Document> differencesTo(Object record) {
         Policy<?> policy = Policy.ofAny(record.getClass());
-        Read before = new OutermostRecord(this, policy).read();
+        Read before = new OutermostRecord(this, policy).readStored();
         return document -> new OutermostRecord(document, policy)
                 .write(document == this ? Purpose.REPLACEMENT : Purpose.TRIAL, before, record);
     }
@@ -377,7 +386,7 @@ public final class Document
      * @throws ArithmeticException like {@link #write(Policy, Record)}
      */
     public <R extends Record> Causal<DotMap<Field, KeyStore<FieldStore>>> write(Policy<R> policy, R before, R after) {
-        return new OutermostRecord(this, policy).write(Purpose.CHANGE, new Read.Value(before), after);
+        return writeChange(policy, before, after, stored -> {});
     }
 
     Causal<DotMap<Field, KeyStore<FieldStore>>> inOneWrite(Additions ofPlan, Runnable edits) {

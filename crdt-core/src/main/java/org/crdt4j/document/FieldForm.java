@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.internal.Twins;
 import org.crdt4j.map.KeptReads;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
@@ -100,11 +102,29 @@ final class FieldForm {
         return known;
     }
 
-    /** Returns whether a value that was read may have a mutable part which the document does not share. */
-    boolean hasMutableValues() {
-        if (form.hasReadMutable().get()) {
+    /** Returns whether a value that was read may contain {@link Twins}. */
+    boolean hasTwins() {
+        if (hasTwinsOfWholeValues()) {
             return true;
+        } else if (compound instanceof ListForm list) {
+            return list.item().hasTwins();
+        } else if (compound instanceof FormerRegister former) {
+            return former.declared().hasTwins();
         }
+        Policy<?> known = nested;
+        return entries != null ? entries.values().hasTwins() : known != null && known.hasTwins();
+    }
+
+    /** Returns whether there may be twins that the forms of nested fields do not know of. */
+    boolean hasTwinsOfWholeValues() {
+        return form.hasTwins().get()
+                || (compound instanceof ListForm list && list.item().hasTwinsOfWholeValues())
+                || (compound instanceof FormerRegister former
+                        && former.register().hasTwins());
+    }
+
+    /** Returns whether a value that was read may have a mutable part which each read has to build anew. */
+    boolean hasMutableValues() {
         if (compound instanceof ListForm list) {
             return list.item().hasMutableValues();
         }
@@ -390,9 +410,15 @@ final class FieldForm {
     }
 
     private void set(Place place, Set<?> before, Set<?> after, WritePlan plan) {
+        Set<Object> edited = form.hasTwins().get() ? changedInPlace(before, after) : Set.of();
+        for (Object stored : edited.isEmpty() ? Set.of() : place.elements()) {
+            if (form.shown(stored, place.toString()).filter(edited::contains).isPresent()) {
+                plan.add(() -> place.remove(stored)); // the set would keep it when an equal element is added
+            }
+        }
         List<Object> added = new ArrayList<>();
         for (Object element : after) {
-            if (element == null || !before.contains(element)) {
+            if (element == null || !before.contains(element) || edited.contains(element)) {
                 added.add(element); // the form refuses a null
             }
         }
@@ -413,6 +439,20 @@ final class FieldForm {
             plan.add(() -> place.add(stored));
         }
         replaced.forEach(stored -> plan.add(() -> place.remove(stored)));
+    }
+
+    /* Returns the elements that still equal their earlier state, as they do if equals compares only an id. */
+    private static Set<Object> changedInPlace(Set<?> before, Set<?> after) {
+        Map<Object, Object> earlier = new HashMap<>();
+        before.forEach(element -> earlier.put(element, element));
+        Set<Object> changed = new HashSet<>();
+        for (Object element : after) {
+            Object old = earlier.get(element);
+            if (old != null && !Contents.areSame(old, element) && Twins.wasChanged(element)) {
+                changed.add(element);
+            }
+        }
+        return changed;
     }
 
     /* A hidden item is in neither copy, so the edit keeps it like an item that has arrived since. */

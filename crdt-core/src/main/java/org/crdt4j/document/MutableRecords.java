@@ -8,27 +8,76 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.Mutability;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.ValueCopier;
+import org.crdt4j.internal.ValueCopier.Mode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the mutable parts of a record that was read. An update compares that record with the one that the application returns, so it would miss
- * a change of a part that both share. Unlike {@link ValueCopier}, this class skips the collections that are known to have no such part.
+ * Lets a write see what the application has changed in place. A write compares two records, so it would miss a change of a part that both
+ * share. Unlike {@link ValueCopier}, this class skips the components that are known to have no mutable part.
  */
 @SuppressWarnings("ReferenceEquality") // a part is copied only if one of its own parts is
 final class MutableRecords {
 
-    private MutableRecords() {}
+    /** The record before and after the function of an update. They are one object if it has returned its argument unchanged. */
+    record Update(Object before, Object after) {}
 
-    /** Returns an equal record that shares no mutable part with one that a policy has read; the record itself if it has none. */
-    static Object copyOf(Policy<?> policy, Object record) {
-        return policy.hasMutableRecords() ? copyOfComponents(policy, record) : record;
+    private final Mode mode;
+
+    private MutableRecords(Mode mode) {
+        this.mode = mode;
     }
 
-    private static Object copyOfComponents(Policy<?> policy, Object record) {
+    /** Reads a record with the content that is stored, even if the application has changed the result of an earlier read. */
+    static Read readStored(Document document, Policy<?> policy, Supplier<Read> reader) {
+        Read read = reader.get();
+        Object record = read.orNull();
+        if (!policy.hasTwins() || (record != null && restored(document, policy, record, Mode.AS_READ) == record)) {
+            return read;
+        }
+        document.keptReads().clear();
+        return reader.get();
+    }
+
+    /** Applies the function of an update to a result of {@link #readStored}. */
+    static Update update(Document document, Policy<?> policy, Object read, UnaryOperator<Object> change) {
+        Object argument = new MutableRecords(Mode.COPY_EXCEPT_TWINS).copyOf(policy, read);
+        Object before;
+        Object after;
+        try {
+            after = change.apply(argument);
+        } finally {
+            before = restored(document, policy, read, Mode.AS_READ);
+        }
+        return new Update(before, after == argument && Contents.areSame(before, after) ? before : after);
+    }
+
+    /** Returns a record of the application without the changes in place that it has not written yet. */
+    static Object asLastStored(Document document, Policy<?> policy, Object record) {
+        return restored(document, policy, record, Mode.AS_LAST_STORED);
+    }
+
+    /* The kept records contain the changed twins too, and the write may fail. */
+    private static Object restored(Document document, Policy<?> policy, Object record, Mode mode) {
+        Object restored = new MutableRecords(mode).copyOf(policy, record);
+        if (restored != record) {
+            document.keptReads().clear();
+        }
+        return restored;
+    }
+
+    private Object copyOf(Policy<?> policy, Object record) {
+        boolean mayDiffer = mode.restores() ? policy.hasTwins() : policy.hasMutableRecords();
+        return mayDiffer && policy.type().isInstance(record) ? copyOfComponents(policy, record) : record;
+    }
+
+    private Object copyOfComponents(Policy<?> policy, Object record) {
         RecordType description = RecordType.of(record.getClass());
         List<Component> components = policy.components();
         @Nullable Object[] values = new @Nullable Object[components.size()];
@@ -37,7 +86,7 @@ final class MutableRecords {
             RecordPart part = description.parts().get(index);
             Object value = part.valueIn(record);
             values[index] = value == null ? null : copyOf(components.get(index).field(), value);
-            needsCopy |= part.isMutable() || values[index] != value;
+            needsCopy |= (part.isMutable() && !mode.restores()) || values[index] != value;
         }
         try {
             return needsCopy ? description.construct(values) : record;
@@ -48,7 +97,13 @@ final class MutableRecords {
         }
     }
 
-    private static Object copyOf(FieldForm field, Object value) {
+    private Object copyOf(FieldForm field, Object value) {
+        if (mode.restores() && !field.hasTwins()) {
+            return value;
+        }
+        if (mode.restores() && (field.hasTwinsOfWholeValues() || value instanceof Optional)) {
+            return ValueCopier.copyOf(value, mode, field.form().changes().registrations());
+        }
         if (field.holdsRecord()
                 && field.compound() == null) { // a default may be mutable although no stored record has been
             return value instanceof Optional<?> optional
@@ -57,11 +112,11 @@ final class MutableRecords {
         }
         boolean isReadOnly =
                 field.kind() != Kind.REGISTER && Mutability.of(value).isReadOnlyContainer();
-        if (isReadOnly && !field.hasMutableValues()) {
+        if (isReadOnly && !mode.restores() && !field.hasMutableValues()) {
             return value;
         }
         if (!isReadOnly || field.kind() != Kind.DOCUMENT) {
-            return ValueCopier.toRead(value, field.form().changes().registrations());
+            return ValueCopier.copyOf(value, mode, field.form().changes().registrations());
         }
         MapForm entries = field.entries();
         if (entries != null) {
@@ -73,18 +128,19 @@ final class MutableRecords {
                 : copyOf(field.nested(), value);
     }
 
-    private static Object copyOf(FieldForm values, Map<?, ?> map) {
-        Map<Object, Object> copy = new LinkedHashMap<>();
-        boolean differs = false;
+    private Object copyOf(FieldForm values, Map<?, ?> map) {
+        Map<Object, Object> copy = null;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             Object value = copyOf(values, entry.getValue());
-            differs |= value != entry.getValue();
-            copy.put(entry.getKey(), value);
+            if (value != entry.getValue()) {
+                copy = copy == null ? new LinkedHashMap<>(map) : copy;
+                copy.put(entry.getKey(), value);
+            }
         }
-        return differs ? Collections.unmodifiableMap(copy) : map;
+        return copy == null ? map : Collections.unmodifiableMap(copy);
     }
 
-    private static Object copyOfItems(Policy<?> policy, List<?> items) {
+    private Object copyOfItems(Policy<?> policy, List<?> items) {
         List<Object> copy = new ArrayList<>(items.size());
         boolean differs = false;
         for (Object item : items) {

@@ -34,6 +34,11 @@ final class OutermostRecord {
         return read == Read.None.REMOVED ? policy.absent(1) : read;
     }
 
+    /** Returns the record that a write starts from. */
+    Read readStored() {
+        return MutableRecords.readStored(root, policy, this::read);
+    }
+
     Optional<Object> find() {
         Read read = root.isVacant() ? Read.None.ABSENT : rule.ofDocument(root);
         return read instanceof Read.None || new NeededValues(policy).lacksProperty(read)

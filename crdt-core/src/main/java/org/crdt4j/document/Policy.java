@@ -389,7 +389,12 @@ public final class Policy<R extends Record> {
         }
     }
 
-    /** Returns whether a record that was read has had a mutable part at any depth. */
+    /** Returns whether a record that was read has had the twin of a stored value at any depth. */
+    boolean hasTwins() {
+        return reader.hasTwins();
+    }
+
+    /** Returns whether a record that was read has had a mutable part other than a twin, at any depth. */
     boolean hasMutableRecords() {
         return reader.isMutable();
     }

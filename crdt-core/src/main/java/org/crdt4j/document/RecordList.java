@@ -84,8 +84,12 @@ public final class RecordList<I> {
         if (!has(name)) {
             return false;
         }
-        I before = find(id).orElseThrow();
-        I after = change.apply(type.cast(MutableRecords.copyOf(items.record().nested(), before)));
+        Policy<?> policy = items.record().nested();
+        Read read = MutableRecords.readStored(place.document(), policy, () -> new Read.Value(find(id).orElseThrow()));
+        MutableRecords.Update update =
+                MutableRecords.update(place.document(), policy, read.orThrow(), it -> change.apply(type.cast(it)));
+        I before = type.cast(update.before());
+        I after = type.cast(update.after());
         if (!items.nameOf(after).equals(name)) {
             throw new IllegalArgumentException("the item " + name + " of " + place + " cannot get another id");
         }

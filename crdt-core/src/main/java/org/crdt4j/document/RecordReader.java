@@ -24,14 +24,20 @@ final class RecordReader implements KeptReads.Reader<Field, RecordReader.Built> 
     /* Set before the first instance is returned that the application could change. From then on, each read builds a new one. */
     private volatile boolean isMutable;
 
+    private volatile boolean hasTwins;
+
     RecordReader(Policy<?> policy, RecordType description) {
         this.policy = policy;
         this.description = description;
     }
 
-    /** Returns whether a record that was read has had a mutable part at any depth. */
+    /** Returns whether a record that was read has had a mutable part other than a twin, at any depth. */
     boolean isMutable() {
         return isMutable;
+    }
+
+    boolean hasTwins() {
+        return hasTwins;
     }
 
     /** Returns the record or its refusal. */
@@ -84,6 +90,9 @@ final class RecordReader implements KeptReads.Reader<Field, RecordReader.Built> 
             values[index] = known instanceof Read.Value && !component.field().hasMutableValues()
                     ? known
                     : component.unlessHidden(component.read(documents, depth));
+            if (!hasTwins && component.field().hasTwins()) {
+                hasTwins = true;
+            }
             if (component.field().hasMutableValues()) {
                 isMutable = true;
             }

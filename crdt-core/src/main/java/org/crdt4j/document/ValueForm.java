@@ -28,6 +28,7 @@ import org.crdt4j.internal.ForeignValue;
 import org.crdt4j.internal.Shrinking;
 import org.crdt4j.internal.StorableTypes;
 import org.crdt4j.internal.ValueCopier;
+import org.crdt4j.internal.ValueCopier.Mode;
 import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  * @param conversion converts a value that is neither a list nor a set; null if it needs none
  * @param collections gives the collections in a value their declared classes
  * @param component names the component in a refusal; null if the value belongs to none
- * @param hasReadMutable is set before a read first returns a copy. From then on, no result of this form is used for a second read
+ * @param hasTwins is set before a read first returns a twin of a mutable value
+ * @param hasConverted is set before a read first returns a collection that it has copied into the declared class
  */
 record ValueForm(
         Type declared,
@@ -57,7 +59,8 @@ record ValueForm(
         @Nullable Conversion conversion,
         CollectionConverter collections,
         @Nullable String component,
-        AtomicBoolean hasReadMutable) {
+        AtomicBoolean hasTwins,
+        AtomicBoolean hasConverted) {
 
     private static final Map<Class<?>, Integer> BITS =
             Map.of(Byte.class, Byte.SIZE, Short.class, Short.SIZE, Integer.class, Integer.SIZE, Long.class, Long.SIZE);
@@ -81,6 +84,7 @@ record ValueForm(
                 isCollection ? null : Conversions.of(TypeArgument.plain(declared)),
                 CollectionConverter.of(TypeArgument.plain(declared)),
                 component,
+                new AtomicBoolean(),
                 new AtomicBoolean());
     }
 
@@ -96,7 +100,8 @@ record ValueForm(
                 null,
                 CollectionConverter.of(List.class),
                 component,
-                hasReadMutable);
+                hasTwins,
+                hasConverted);
     }
 
     /** Returns why some values of the declared type cannot be stored, if there are such values. */
@@ -155,13 +160,18 @@ record ValueForm(
 
     /** Returns a shown value, or a collection of them, in a form through which the application cannot change the document. */
     Object unshared(Object shown) {
-        Object copy = ValueCopier.toRead(shown, changes.registrations());
+        Object copy = ValueCopier.copyOf(shown, Mode.READ, changes.registrations());
         @SuppressWarnings("ReferenceEquality") // an immutable value is not copied
         boolean isMutable = copy != shown;
-        if (isMutable && !hasReadMutable.get()) {
-            hasReadMutable.set(true);
+        if (isMutable && !hasTwins.get()) {
+            hasTwins.set(true);
         }
         return copy;
+    }
+
+    /** Like {@link #unshared}, for a default, whose twin the documents must not share either. */
+    Object unsharedDefault(Object value) {
+        return unshared(ValueCopier.copyOf(value, Mode.COPY, changes.registrations()));
     }
 
     /** Like {@link #stored}, for the element of a set, which has to be found again by its {@code equals}. */
@@ -251,7 +261,7 @@ record ValueForm(
             return Optional.of(exact(number));
         }
         if (!type.isInstance(stored)) {
-            Object converted = collections.convert(stored);
+            Object converted = inDeclaredClasses(stored);
             if (type.isInstance(converted)) {
                 return Optional.of(converted);
             }
@@ -261,7 +271,7 @@ record ValueForm(
                             + " class changes");
         }
         if (element == null) {
-            return Optional.of(collections.convert(entry.isEmpty() ? stored : resized(stored)));
+            return Optional.of(inDeclaredClasses(entry.isEmpty() ? stored : resized(stored)));
         }
         Collection<?> parts = (Collection<?>) stored;
         Collection<Object> shown = element.shownOf(parts, where);
@@ -293,7 +303,16 @@ record ValueForm(
 
     /** Returns whether reading may copy a collection into a specific class, such as {@code ArrayList}. */
     boolean isCopiedToItsClass() {
-        return collections.makesCopies();
+        return (hasConverted.get() || conversion != null || element != null) && collections.makesCopies();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a value that needs no conversion stays the same object
+    private Object inDeclaredClasses(Object stored) {
+        Object converted = collections.convert(stored);
+        if (converted != stored) {
+            hasConverted.set(true);
+        }
+        return converted;
     }
 
     /* If the record declares a class that the codec lacks, an unknown value is a mistake here, and not a value of a later version. */

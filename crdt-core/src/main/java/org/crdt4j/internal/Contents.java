@@ -42,10 +42,11 @@ public final class Contents {
     private static final Set<Class<?>> SHOWN_BY_TEXT =
             Set.of(StringBuilder.class, AtomicBoolean.class, AtomicInteger.class, AtomicLong.class);
 
-    /** The readers of the parts of a class, and whether these are all of its state. */
-    private record Parts(List<Function<Object, @Nullable Object>> readers, boolean areAll, boolean isRecord) {}
+    /** The readers of the parts of a class, and whether these are all of its state. A container is compared by element. */
+    private record Parts(List<Function<Object, @Nullable Object>> readers, boolean areAll, boolean isContainer) {}
 
     private static final Parts OPAQUE = new Parts(List.of(), false, false);
+    private static final Parts CONTAINER = new Parts(List.of(), false, true);
 
     private static final PerClass<Parts> PARTS = new PerClass<>() {
         @Override
@@ -54,7 +55,7 @@ public final class Contents {
                 return new Parts(List.of(Object::toString), true, false);
             }
             if (type.isArray() || Enum.class.isAssignableFrom(type) || Reflection.isOfPlatform(type)) {
-                return OPAQUE;
+                return isContainer(type) ? CONTAINER : OPAQUE;
             }
             try {
                 return RecordType.describes(type) ? componentsOf(type) : fieldsOf(type);
@@ -98,7 +99,7 @@ public final class Contents {
             return true;
         }
         Parts parts = PARTS.get(value.getClass());
-        boolean hasElements = !parts.isRecord && isContainer(value);
+        boolean hasElements = parts.isContainer;
         if (!(hasElements || parts.areAll || hasEquals(value.getClass()))
                 || enclosing.size() >= MAX_DEPTH
                 || !enclosing.add(value)) {
@@ -111,7 +112,7 @@ public final class Contents {
         return areAllComparable;
     }
 
-    private static boolean hasEquals(Class<?> type) {
+    static boolean hasEquals(Class<?> type) {
         try {
             return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
         } catch (NoSuchMethodException impossible) {
@@ -140,32 +141,31 @@ public final class Contents {
         if (one == other || one == null || other == null || depth > MAX_DEPTH) {
             return one == other;
         }
-        if (one instanceof String) {
+        if (one instanceof String || one instanceof Integer || one instanceof Long) {
             return one.equals(other);
+        } else if (one instanceof byte[] first) {
+            return other instanceof byte[] second && Arrays.equals(first, second);
         }
         Parts parts = PARTS.get(one.getClass());
-        if (!parts.isRecord && isContainer(one)) {
+        if (parts.isContainer) {
             return haveSameElements(one, other, depth + 1);
         }
         if (parts == OPAQUE || one.getClass() != other.getClass()) {
             return parts == OPAQUE && one.equals(other);
         }
-        for (Function<Object, @Nullable Object> reader : parts.readers) {
+        for (int index = 0; index < parts.readers.size(); index++) {
+            Function<Object, @Nullable Object> reader = parts.readers.get(index);
             if (!areSame(reader.apply(one), reader.apply(other), depth + 1)) {
                 return false;
             }
         }
         return parts.areAll
                 || one.equals(other)
-                || InstanceFields.of(one.getClass()).shareUnstoredFields(one, other);
+                || InstanceFields.of(one.getClass()).needOnlyStoredFields(one, other);
     }
 
-    private static boolean isContainer(Object value) {
-        return value instanceof Optional
-                || value instanceof Collection
-                || value instanceof Map
-                || value instanceof Map.Entry
-                || value.getClass().isArray();
+    private static boolean isContainer(Class<?> type) {
+        return type == Optional.class || type.isArray() || CollectionClasses.isContainer(type);
     }
 
     private static boolean haveSameElements(Object one, Object other, int depth) {
@@ -174,9 +174,10 @@ public final class Contents {
         }
         if (one instanceof Collection<?> first) {
             return other instanceof Collection<?> second
-                    && (first instanceof Set) == (second instanceof Set)
+                    && (first.getClass() == second.getClass() || (first instanceof Set) == (second instanceof Set))
                     && first.size() == second.size()
-                    && (areInSameOrder(first, second, depth)
+                    && (first.isEmpty()
+                            || areInSameOrder(first, second, depth)
                             || (first instanceof Set && countsOf(first, depth).equals(countsOf(second, depth))));
         }
         if (one instanceof Map<?, ?> first) {
@@ -232,7 +233,7 @@ public final class Contents {
             return 0;
         }
         Parts parts = PARTS.get(value.getClass());
-        if (!parts.isRecord && isContainer(value)) {
+        if (parts.isContainer) {
             return hashOfElements(value, levels - 1);
         }
         int hash = parts == OPAQUE ? value.hashCode() : 0;
@@ -270,10 +271,13 @@ public final class Contents {
     private static Parts componentsOf(Class<?> type) {
         List<Function<Object, @Nullable Object>> readers = new ArrayList<>();
         RecordType.of(type).parts().forEach(part -> readers.add(part::valueIn));
-        return new Parts(readers, true, true);
+        return new Parts(readers, true, false);
     }
 
     private static Parts fieldsOf(Class<?> type) {
+        if (isContainer(type)) {
+            return CONTAINER;
+        }
         List<Function<Object, @Nullable Object>> readers = new ArrayList<>();
         boolean areAll = true;
         Class<?> each = type;

@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param areAll whether an instance has no other state
  * @param constructor the one without parameters, if there is one
  * @param replacesItself whether Java's serialization puts another object in the place of an instance, instead of copying its fields
+ * @param hasEquals whether the class overrides {@code equals}
  */
 record InstanceFields(
         List<Field> stored,
         List<Field> unstored,
         boolean areAll,
         @Nullable Constructor<?> constructor,
-        boolean replacesItself) {
+        boolean replacesItself,
+        boolean hasEquals) {
 
     private static final PerClass<InstanceFields> KNOWN = new PerClass<>() {
         @Override
@@ -62,7 +64,7 @@ record InstanceFields(
         boolean replacesItself = Arrays.stream(type.getDeclaredMethods())
                 .anyMatch(method -> method.getName().equals("writeReplace")
                         || method.getName().equals("readResolve"));
-        return new InstanceFields(stored, unstored, areAll, constructor, replacesItself);
+        return new InstanceFields(stored, unstored, areAll, constructor, replacesItself, Contents.hasEquals(type));
     }
 
     /** Returns whether the content of an instance is known to be immutable without looking into its fields' values. */
@@ -75,13 +77,16 @@ record InstanceFields(
                 });
     }
 
-    /** Returns whether two instances can differ only in their stored fields, as a copy and its original do. */
+    /** Returns whether the stored fields decide the comparison of two instances. A twin that fills a transient cache has not changed. */
+    boolean needOnlyStoredFields(Object one, Object other) {
+        return areAll && ((!hasEquals && Twins.arePair(one, other)) || shareUnstoredFields(one, other));
+    }
+
     @SuppressWarnings("ReferenceEquality") // nothing is known about the content of such a field
-    boolean shareUnstoredFields(Object one, Object other) {
-        return areAll
-                && unstored.stream()
-                        .allMatch(field -> field.getType().isPrimitive()
-                                ? Objects.equals(Contents.valueOf(field, one), Contents.valueOf(field, other))
-                                : Contents.valueOf(field, one) == Contents.valueOf(field, other));
+    private boolean shareUnstoredFields(Object one, Object other) {
+        return unstored.stream()
+                .allMatch(field -> field.getType().isPrimitive()
+                        ? Objects.equals(Contents.valueOf(field, one), Contents.valueOf(field, other))
+                        : Contents.valueOf(field, one) == Contents.valueOf(field, other));
     }
 }

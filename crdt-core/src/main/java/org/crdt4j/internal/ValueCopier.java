@@ -14,6 +14,7 @@ import java.util.ConcurrentModificationException;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the mutable parts of a value, so that a document and the application share none. A write finds changes by comparing values, and would
- * miss the change of a shared part.
+ * miss the change of a shared part. The application keeps seeing the same objects, see {@link Twins}.
  *
  * <p>A value without mutable parts is returned as it is. So is one that cannot be copied with the same content: it may contain itself, lack a
  * constructor, or have one that alters its arguments. The codec decides whether such a value can be stored.
@@ -48,13 +49,35 @@ public final class ValueCopier {
         }
     };
 
-    private final Registrations classes;
-    private final boolean copiesViews;
-    private int depth;
+    /** Which parts are replaced, and by what. */
+    public enum Mode {
+        /** Each part that its owner can change is replaced by the original that a document holds for it. */
+        STORE,
+        /** Each mutable part is replaced by its twin. What was modifiable stays so. */
+        READ,
+        /** Each mutable part is replaced by a new copy. */
+        COPY,
+        /** Each mutable part that is no twin is replaced by a new copy. */
+        COPY_EXCEPT_TWINS,
+        /** Each changed twin is replaced by its original. */
+        AS_READ,
+        /** Each changed twin is replaced by what was last stored for it. */
+        AS_LAST_STORED;
 
-    private ValueCopier(Registrations classes, boolean copiesViews) {
+        /** Returns whether only changed twins are replaced. */
+        public boolean restores() {
+            return this == AS_READ || this == AS_LAST_STORED;
+        }
+    }
+
+    private final Registrations classes;
+    private final Mode mode;
+    private int depth;
+    private int madeReadOnly;
+
+    private ValueCopier(Registrations classes, Mode mode) {
         this.classes = classes;
-        this.copiesViews = copiesViews;
+        this.mode = mode;
     }
 
     /**
@@ -66,14 +89,14 @@ public final class ValueCopier {
     public static Object toStore(Object value, boolean isGeneral, Registrations classes) {
         return Mutability.of(value) == Mutability.IMMUTABLE
                 ? value
-                : new ValueCopier(classes, true).whole(value, isGeneral);
+                : new ValueCopier(classes, Mode.STORE).whole(value, isGeneral);
     }
 
-    /** Returns a value through which the given one cannot be changed. What was modifiable stays so. */
-    public static Object toRead(Object value, Registrations classes) {
+    /** Returns a value with some parts replaced, or the value itself if it has no such part. */
+    public static Object copyOf(Object value, Mode mode, Registrations classes) {
         return Mutability.of(value) == Mutability.IMMUTABLE
                 ? value
-                : new ValueCopier(classes, false).whole(value, false);
+                : new ValueCopier(classes, mode).whole(value, false);
     }
 
     /** Returns the copy of a key or an element, or the original if a lookup would not find the copy. */
@@ -100,7 +123,14 @@ public final class ValueCopier {
             throw new TooDeep();
         }
         try {
-            return byClass(value, isGeneral);
+            return switch (mode) {
+                case STORE -> stored(value, isGeneral);
+                case READ -> twin(value);
+                case COPY -> byClass(value, false);
+                case COPY_EXCEPT_TWINS -> Twins.originalOf(value) != null ? value : byClass(value, false);
+                case AS_READ -> restored(value, Twins.originalOf(value));
+                case AS_LAST_STORED -> restored(value, Twins.lastStoredOf(value));
+            };
         } catch (TooDeep | ConcurrentModificationException ofTheWhole) {
             throw ofTheWhole;
         } catch (ReflectiveOperationException | RuntimeException cannotBeCopied) {
@@ -108,6 +138,63 @@ public final class ValueCopier {
         } finally {
             depth--;
         }
+    }
+
+    private Object stored(Object value, boolean isGeneral) throws ReflectiveOperationException {
+        Object known = isGeneral && ContainerCopies.hasGeneralForm(value) ? null : Twins.lastStoredOf(value);
+        if (known != null && Contents.areSame(value, known)) {
+            return known;
+        }
+        int earlier = madeReadOnly;
+        Object copy = byClass(value, isGeneral);
+        if (copy != value && madeReadOnly == earlier && !isOnlyHolder(value)) {
+            Twins.noteWritten(value, copy);
+        }
+        return copy;
+    }
+
+    private Object twin(Object original) throws ReflectiveOperationException {
+        Object known = Twins.twinOf(original);
+        if (known != null && isUnchanged(known, original)) {
+            return known;
+        }
+        Object copy = byClass(original, false);
+        if (copy != original && !isOnlyHolder(original)) {
+            Twins.noteRead(original, copy);
+        }
+        return copy;
+    }
+
+    private Object restored(Object value, @Nullable Object original) throws ReflectiveOperationException {
+        if (original != null) {
+            return isUnchanged(value, original) ? value : original;
+        }
+        boolean mayHoldTwins = value instanceof Optional
+                || CollectionClasses.isContainer(value.getClass())
+                || RecordType.describes(value.getClass());
+        return mayHoldTwins ? byClass(value, false) : value;
+    }
+
+    private static boolean isUnchanged(Object twin, Object original) {
+        try {
+            return Contents.areSame(twin, original);
+        } catch (ConcurrentModificationException
+                | NoSuchElementException beingChanged) { // by a thread that has written it earlier
+            return false;
+        }
+    }
+
+    /* Such a value needs no twin, as it equals every other that holds the same twins. */
+    private static boolean isOnlyHolder(Object value) {
+        return value instanceof Optional || Mutability.of(value).isReadOnlyContainer();
+    }
+
+    /* A key that equals none of its copies is stored itself, so it has no earlier content. */
+    private Object key(Object key, Object copy) {
+        if (mode.restores()) {
+            return copyOf(key, Mode.COPY, classes).equals(key) ? copy : key;
+        }
+        return asKey(key, copy);
     }
 
     private Object byClass(Object value, boolean isGeneral) throws ReflectiveOperationException {
@@ -136,14 +223,16 @@ public final class ValueCopier {
 
     private Object ofContainer(Object container, boolean isGeneral) throws ReflectiveOperationException {
         Mutability mutability = Mutability.of(container);
-        boolean needsCopy = copiesViews ? mutability != Mutability.FIXED_ELEMENTS : !mutability.isReadOnlyContainer();
+        boolean needsCopy = mode == Mode.STORE
+                ? mutability != Mutability.FIXED_ELEMENTS
+                : !mode.restores() && !mutability.isReadOnlyContainer();
         @Nullable Object[] parts = ContainerCopies.partsOf(container);
         for (int index = 0; index < parts.length; index++) {
             Object part = parts[index];
             Object copy = part(part, isGeneral);
             if (part != null && copy != null && copy != part) {
                 boolean isKey = container instanceof Set || (container instanceof Map && index % 2 == 0);
-                parts[index] = isKey ? asKey(part, copy) : copy;
+                parts[index] = isKey ? key(part, copy) : copy;
                 needsCopy |= parts[index] != part;
             }
         }
@@ -152,9 +241,11 @@ public final class ValueCopier {
         } else if (classes.isRegistered(container.getClass())) {
             return ofObject(container);
         }
-        return isGeneral && ContainerCopies.hasGeneralForm(container)
-                ? ContainerCopies.readOnly(container, parts)
-                : ContainerCopies.ofSameClass(container, parts);
+        if (isGeneral && ContainerCopies.hasGeneralForm(container)) {
+            madeReadOnly++;
+            return ContainerCopies.readOnly(container, parts);
+        }
+        return ContainerCopies.ofSameClass(container, parts);
     }
 
     @SuppressWarnings({"JavaUtilDate", "UnnecessaryStringBuilder"}) // the application has chosen these classes
@@ -183,10 +274,10 @@ public final class ValueCopier {
     private Object ofEntry(Map.Entry<?, ?> entry, boolean isGeneral) {
         Object key = part(entry.getKey(), isGeneral);
         Object content = part(entry.getValue(), isGeneral);
-        if (entry instanceof AbstractMap.SimpleEntry) {
+        if (entry instanceof AbstractMap.SimpleEntry && !mode.restores()) {
             return new AbstractMap.SimpleEntry<>(key, content);
         }
-        boolean mayBeOfAMap = copiesViews && !(entry instanceof AbstractMap.SimpleImmutableEntry);
+        boolean mayBeOfAMap = mode == Mode.STORE && !(entry instanceof AbstractMap.SimpleImmutableEntry);
         return mayBeOfAMap || key != entry.getKey() || content != entry.getValue()
                 ? new AbstractMap.SimpleImmutableEntry<>(key, content)
                 : entry;
@@ -201,7 +292,7 @@ public final class ValueCopier {
         for (int index = 0; index < values.length; index++) {
             Object value = parts.get(index).valueIn(record);
             values[index] = part(value, isGeneral && areGeneral.get(index));
-            needsCopy |= values[index] != value || parts.get(index).isMutable();
+            needsCopy |= values[index] != value || (parts.get(index).isMutable() && !mode.restores());
         }
         if (!needsCopy) {
             return record;
@@ -260,7 +351,7 @@ public final class ValueCopier {
     }
 
     private Object ifSame(Object original, Object copy) {
-        if (copy.getClass() != original.getClass() || !Contents.areSame(original, copy)) {
+        if (copy.getClass() != original.getClass() || !(mode.restores() || Contents.areSame(original, copy))) {
             return original;
         }
         classes.copyNotes(original, copy);

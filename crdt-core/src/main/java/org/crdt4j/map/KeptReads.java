@@ -138,7 +138,8 @@ public final class KeptReads {
         return version == null;
     }
 
-    synchronized void clear() {
+    /** Drops all results, so that the next read builds them from the stored values. */
+    public synchronized void clear() {
         version = null;
         last = null;
         ofOtherReader = null;

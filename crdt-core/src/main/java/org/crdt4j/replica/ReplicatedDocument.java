@@ -164,8 +164,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @throws ArithmeticException as {@link #write(Record)} does
      */
     public <R extends Record> void write(R before, R after) {
-        object.checkUpdate(trial -> trial.tryWrite(Policy.ofAny(after.getClass()), before, after));
-        object.update(document -> document.write(before, after));
+        writeAny(before, after);
     }
 
     /**
@@ -202,8 +201,9 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
     @InternalApi
     public void writeAny(Object before, Object after) {
-        object.checkUpdate(trial -> trial.tryWrite(Policy.ofAny(after.getClass()), before, after));
-        object.update(document -> document.writeAny(before, after));
+        Policy<?> policy = Policy.ofAny(after.getClass());
+        object.update(document -> document.writeAny(
+                before, after, stored -> object.checkUpdate(trial -> trial.tryWrite(policy, stored, after))));
     }
 
     /** Like {@link #update(Class, UnaryOperator)}, for a record or a Kotlin data class. */

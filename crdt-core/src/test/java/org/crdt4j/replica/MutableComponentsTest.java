@@ -2,19 +2,31 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Date;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A write of a record stores what the record holds at that moment, whatever the application has changed in place. */
-@SuppressWarnings({"ArrayRecordComponent", "JavaUtilDate", "NonApiType"})
+@SuppressWarnings({"ArrayRecordComponent", "JavaUtilDate", "JdkObsolete", "NonApiType"})
 final class MutableComponentsTest {
 
     static final class Bean {
@@ -48,6 +60,53 @@ final class MutableComponentsTest {
             this.count = count;
         }
     }
+
+    static final class Entity {
+        int id;
+        int count;
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Entity entity && entity.id == id;
+        }
+
+        @Override
+        public int hashCode() {
+            return id;
+        }
+    }
+
+    enum Size {
+        SMALL,
+        LARGE
+    }
+
+    record Entities(Set<Entity> all) {}
+
+    record Places<C>(
+            C plain,
+            Optional<C> optional,
+            List<C> list,
+            Map<String, C> map,
+            @MergeByKey Map<String, C> keyed) {
+        static <C> Places<C> of(C value) {
+            return new Places<>(value, Optional.of(value), List.of(value), Map.of("a", value), Map.of("a", value));
+        }
+
+        List<C> all() {
+            return List.of(plain, optional.orElseThrow(), list.get(0), map.get("a"), keyed.get("a"));
+        }
+    }
+
+    record Declared(
+            Places<EnumSet<Size>> constants,
+            Places<EnumSet<Size>> none,
+            Places<EnumMap<Size, Integer>> byConstant,
+            Places<SortedSet<String>> sorted,
+            Places<Deque<String>> queue,
+            Places<CopyOnWriteArrayList<String>> list,
+            Places<HashMap<String, Integer>> map,
+            Places<ConcurrentNavigableMap<String, Integer>> range) {}
 
     record Any(Object value) {}
 
@@ -87,6 +146,8 @@ final class MutableComponentsTest {
     private static final Codec CODEC = Codec.builder()
             .register(Bean.class, 100)
             .register(Bytes.class, 101)
+            .register(Entity.class, 105)
+            .register(Size.class, 106)
             .register(Date.class, 102, Date::getTime, (Long time) -> new Date(time))
             .register(Tally.class, 103, tally -> tally.count, Tally::new)
             .register(StringBuilder.class, 104, StringBuilder::toString, (String text) -> new StringBuilder(text))
@@ -139,6 +200,11 @@ final class MutableComponentsTest {
                         () -> new Masks(Set.of(new BitSet())),
                         it -> it.masks.forEach(mask -> mask.set(mask.length())),
                         it -> it.masks.stream().mapToInt(BitSet::length).sum()),
+                new Case<>(
+                        "element with an id",
+                        () -> new Entities(Set.of(new Entity())),
+                        it -> it.all.forEach(entity -> entity.count++),
+                        it -> it.all.iterator().next().count),
                 new Case<>(
                         "sealed case",
                         () -> new Post(new Image(new int[1])),
@@ -237,6 +303,125 @@ final class MutableComponentsTest {
         assertEquals(1, of.number.apply(other.read(typeOf(of))).intValue());
         other.join(plain.update(typeOf(of), it -> raised(of, it)));
         assertEquals(2, of.number.apply(other.read(typeOf(of))).intValue());
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    <R extends Record> void unchangedRecord_equalsEveryReadOfIt(Case<R> of) {
+        R own = of.first.get();
+        document.write(own);
+        assertEquals(own, document.read(typeOf(of)));
+        R read = peer.document("it").read(typeOf(of));
+        peer.document("it").update(typeOf(of), it -> {
+            assertEquals(read, it);
+            return it;
+        });
+        assertEquals(read, peer.document("it").read(typeOf(of)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    <R extends Record> void changeThatIsNotWritten_isGoneAfterAnUpdate(Case<R> of) {
+        document.write(of.first.get());
+        raised(of, document.read(typeOf(of)));
+        document.update(typeOf(of), it -> it);
+        assertNumber(0, of, here, peer);
+
+        Consumer<ReplicatedDocument> failing = target -> target.update(typeOf(of), it -> {
+            raised(of, it);
+            throw new ArithmeticException();
+        });
+        assertThrows(ArithmeticException.class, () -> failing.accept(document));
+        assertNumber(0, of, here, peer);
+        assertThrows(ArithmeticException.class, () -> here.update(all -> failing.accept(all.document("it"))));
+        assertNumber(0, of, here, peer);
+        assertThrows(
+                ArithmeticException.class,
+                () -> here.update(all -> {
+                    all.document("it").update(typeOf(of), it -> raised(of, it));
+                    throw new ArithmeticException();
+                }));
+        assertNumber(0, of, here, peer);
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    <R extends Record> void recordInTwoDocuments_isStoredByEachWrite(Case<R> of) {
+        R own = of.first.get();
+        for (int number = 0; number < 4; number++) {
+            here.document("other").write(own);
+            document.write(own);
+            assertNumber(number, of, here, peer);
+            raised(of, own);
+        }
+    }
+
+    @Test
+    void itemThatWasWrittenOrRead_isFoundByALaterUpdate() {
+        Task own = new Task("a", new Bean());
+        document.write(new Plan(List.of(own, new Task("b", new Bean()), new Task("c", new Bean()))));
+        Plan read = document.read(Plan.class);
+        assertSame(read, document.read(Plan.class));
+        own.bean.cache = "filled";
+
+        for (Task task : List.of(own, read.tasks.get(1))) {
+            document.update(
+                    Plan.class,
+                    it -> new Plan(
+                            it.tasks.stream().filter(each -> !each.equals(task)).toList()));
+        }
+
+        assertEquals(1, peer.document("it").read(Plan.class).tasks.size());
+        assertSame(read.tasks.get(2), document.read(Plan.class).tasks.get(0));
+    }
+
+    @Test
+    void changeInACopy_isWrittenOnce() {
+        document.write(new Listed(List.of(new Bean())));
+        Listed copy = document.read(Listed.class);
+        copy.beans.get(0).count++;
+        document.write(copy, copy);
+        var version = here.version();
+        document.write(copy, copy);
+
+        assertEquals(version, here.version());
+        assertEquals(1, peer.document("it").read(Listed.class).beans.get(0).count);
+    }
+
+    @Test
+    void set_keepsItsElementWhenAnEqualOneIsWritten() {
+        document.write(new Entities(Set.of(new Entity())));
+        Entity equal = new Entity();
+        equal.count = 5;
+        document.write(new Entities(Set.of(equal)));
+
+        assertEquals(0, document.read(Entities.class).all.iterator().next().count);
+    }
+
+    @Test
+    void collection_hasItsDeclaredClassInEveryPlace() throws ReflectiveOperationException {
+        Declared own = new Declared(
+                Places.of(EnumSet.of(Size.LARGE)),
+                Places.of(EnumSet.noneOf(Size.class)),
+                Places.of(new EnumMap<>(Map.of(Size.SMALL, 1))),
+                Places.of(Collections.unmodifiableSortedSet(new TreeSet<>(Set.of("a")))),
+                Places.of(new LinkedList<>(List.of("a"))),
+                Places.of(new CopyOnWriteArrayList<>(List.of("a"))),
+                Places.of(new HashMap<>(Map.of("a", 1))),
+                Places.of(new ConcurrentSkipListMap<>(Map.of("a", 1, "c", 2)).headMap("b")));
+        document.write(own);
+
+        for (Replica replica : List.of(here, peer)) {
+            Declared read = replica.document("it").read(Declared.class);
+            assertEquals(own, read);
+            for (RecordComponent component : Declared.class.getRecordComponents()) {
+                var declared = (ParameterizedType)
+                        ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0];
+                for (Object value : ((Places<?>) component.getAccessor().invoke(read)).all()) {
+                    assertInstanceOf((Class<?>) declared.getRawType(), value);
+                }
+            }
+        }
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.document.Document;
 import org.crdt4j.internal.Interruption;
 import org.crdt4j.replica.store.DotlessEntry;
 import org.crdt4j.replica.store.LocalIdentity;
@@ -72,6 +73,8 @@ public final class Draft {
         private void end(boolean isApplied) {
             if (entry instanceof DotlessEntry<T, D, C> dotless && !isDamaged && (isApplied || isUnchanged())) {
                 dotless.returnCopy(copy);
+            } else if (entry.published() != null && copy.crdt() instanceof Document) {
+                entry.unpublish(); // a failed update may have changed a part of the published record in place
             }
         }
 

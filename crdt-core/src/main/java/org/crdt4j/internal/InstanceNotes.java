@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.codec;
+package org.crdt4j.internal;
 
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
@@ -13,26 +13,32 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <N> the notes, which must not refer to their instance
  */
-class InstanceNotes<N> {
+public class InstanceNotes<N> {
 
     private final Map<Object, N> byInstance = new ConcurrentHashMap<>();
     private final ReferenceQueue<Object> unused = new ReferenceQueue<>();
 
-    final void keep(Object instance, N note) {
+    /** Creates an empty table. */
+    public InstanceNotes() {}
+
+    /** Gives a note to an instance that has none. */
+    public final void keep(Object instance, N note) {
         for (Reference<?> gone = unused.poll(); gone != null; gone = unused.poll()) {
             byInstance.remove(gone);
         }
         byInstance.put(new Instance(instance, unused), note);
     }
 
-    final void copy(Object from, Object to) {
+    /** Gives an instance the note of another, if that has one. */
+    public final void copy(Object from, Object to) {
         N note = of(from);
         if (note != null) {
             keep(to, note);
         }
     }
 
-    final @Nullable N of(Object instance) {
+    /** Returns the note of an instance, or null. */
+    public final @Nullable N of(Object instance) {
         return byInstance.isEmpty() ? null : byInstance.get(new Probe(instance));
     }
 
