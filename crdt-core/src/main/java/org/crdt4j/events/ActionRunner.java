@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.crdt4j.internal.SortedTree;
 import org.crdt4j.platform.Logger;
@@ -16,10 +17,14 @@ final class ActionRunner<S extends Summary<S>, T> {
     /** An action with the end of its key, and the summary that says that it has run. */
     record Due<S, T>(String key, T subject, S done) {}
 
+    private record Running(long replica, String object, String key) {}
+
+    /* This is static since each thread may have a handle of its own. An equal key in another space waits for one upkeep. */
+    private static final Set<Running> RUNNING = ConcurrentHashMap.newKeySet();
+
     private final EventTable table;
     private final Layout<S> layout;
     private final BiFunction<String, S, Optional<Due<S, T>>> dueOf;
-    private final AtomicBoolean isRunning = new AtomicBoolean();
 
     ActionRunner(EventTable table, Layout<S> layout, BiFunction<String, S, Optional<Due<S, T>>> dueOf) {
         this.table = table;
@@ -28,17 +33,7 @@ final class ActionRunner<S extends Summary<S>, T> {
     }
 
     /** Runs the actions of an index, unless another thread or replica does. */
-    void run(SortedTree<TimedKey, S> due, Action<? super T> action) {
-        if (isRunning.compareAndSet(false, true)) {
-            try {
-                runAll(due, action);
-            } finally {
-                isRunning.set(false);
-            }
-        }
-    }
-
-    private void runAll(SortedTree<TimedKey, S> keys, Action<? super T> action) {
+    void run(SortedTree<TimedKey, S> keys, Action<? super T> action) {
         /* The lease is taken before anything is due, so that the replicas agree on it by then. */
         if (table.find(ActionLease.KEY, ActionLease.LAYOUT).isEmpty()) {
             table.update(this::takeLease);
@@ -46,13 +41,13 @@ final class ActionRunner<S extends Summary<S>, T> {
         List<String> failed = new ArrayList<>();
         for (Map.Entry<TimedKey, S> entry : keys) {
             String key = entry.getKey().key();
-            Optional<Due<S, T>> due = table.update(rows -> claim(rows, key));
-            if (due.isPresent() && succeeds(action, due.get(), failed)) {
-                table.updateEach(List.of(key), layout, (rows, same, known) -> {
-                    rows.put(key, known.join(due.get().done()));
-                    ActionLease lease = leaseIn(rows);
-                    rows.put(ActionLease.KEY, lease.nextTerm(lease.holder()));
-                });
+            Running running = new Running(table.writer(), table.name(), key);
+            if (RUNNING.add(running)) {
+                try {
+                    runOne(key, action, failed);
+                } finally {
+                    RUNNING.remove(running);
+                }
             }
             if (Thread.currentThread().isInterrupted()
                     || table.read(this::leaseIn).holder() != table.writer()) {
@@ -61,6 +56,17 @@ final class ActionRunner<S extends Summary<S>, T> {
         }
         if (failed.size() > 1) {
             table.warn("has actions that failed, and will try them again", failed);
+        }
+    }
+
+    private void runOne(String key, Action<? super T> action, List<String> failed) {
+        Optional<Due<S, T>> due = table.update(rows -> claim(rows, key));
+        if (due.isPresent() && succeeds(action, due.get(), failed)) {
+            table.updateEach(List.of(key), layout, (rows, same, known) -> {
+                rows.put(key, known.join(due.get().done()));
+                ActionLease lease = leaseIn(rows);
+                rows.put(ActionLease.KEY, lease.nextTerm(lease.holder()));
+            });
         }
     }
 

@@ -69,9 +69,13 @@ public final class Cases<V> {
     /**
      * Opens a case. If different events open one ID, the earliest gives the value, and the services of all have to confirm.
      *
-     * @param services the services that have to confirm; without any, the case is confirmed at once
+     * @param services the services that have to confirm
+     * @throws IllegalArgumentException if there is no service
      */
     public Arrival open(String id, V value, Collection<String> services, Instant time) {
+        if (services.isEmpty()) {
+            throw new IllegalArgumentException("a case needs at least one service that has to confirm");
+        }
         services.forEach(service -> Keys.checked(service, "service"));
         CaseSummary event = new CaseSummary(
                 table.payload(value, time), Set.copyOf(services), Set.of(), Set.of(), time, Status.PENDING);

@@ -144,6 +144,23 @@ final class CasesTest {
     }
 
     @Test
+    void overlappingUpkeepsOfTwoHandles_runEachActionOnce() {
+        decide("p");
+        decide("q");
+        cases.upkeep((key, payment) -> {
+            acted.add(key);
+            at(world.a).upkeep(outbox);
+        });
+        assertEquals(List.of("pay/p/confirmed", "pay/q/confirmed"), acted);
+    }
+
+    @Test
+    void caseWithoutServices_isRefused() {
+        assertThrows(IllegalArgumentException.class, () -> cases.open("p", 5, Set.of(), START));
+        assertEquals(Set.of(), world.a.names());
+    }
+
+    @Test
     void interruptedAction_endsTheUpkeep() {
         decide("p");
         decide("q");

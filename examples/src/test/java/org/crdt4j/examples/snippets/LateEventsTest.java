@@ -147,7 +147,8 @@ final class LateEventsTest {
             statement.execute("create table outbox (id text primary key, subject text, sent timestamp)");
             for (Replica side : List.of(replica, open("us"))) {
                 Cases<Integer> payments = Cases.of(side, "payments", lateness, ofDays(7));
-                payments.open("p-17", 4990, Set.of(), now);
+                payments.open("p-17", 4990, Set.of("bank"), now);
+                payments.confirm("p-17", "bank", now);
                 payments.upkeep(outbox);
                 assertEquals(0, payments.dueActions());
             }
