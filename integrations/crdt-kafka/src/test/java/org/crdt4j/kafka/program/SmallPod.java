@@ -20,10 +20,10 @@ public final class SmallPod {
     public record Order(int id, boolean paid, String city, Set<Integer> items) {}
 
     private enum Type {
-        COUNTERS(30_000),
-        SETS(500),
-        MAPS(500),
-        RECORDS(3_500);
+        COUNTERS(24_000),
+        SETS(1_000),
+        MAPS(620),
+        RECORDS(3_300);
 
         final int objectsInAShard;
 
