@@ -101,6 +101,11 @@ public final class Cache<K, V extends Cached> {
             return null;
         }
 
+        /** Returns by how many bytes a load may exceed the limit if all loaded values are pinned. Must take no lock. */
+        default long allowanceForPins() {
+            return 0;
+        }
+
         /** Returns the exception for a load that found no room. */
         RuntimeException full();
 
@@ -467,8 +472,15 @@ public final class Cache<K, V extends Cached> {
     private boolean fits(Slot own) {
         synchronized (loaded) {
             return (bytes.get() <= limits.bytes() && loaded.size() + loading.size() <= limits.values())
-                    || (loaded.isEmpty() && loading.iterator().next() == own);
+                    || (loading.iterator().next() == own && (loaded.isEmpty() || fitsBesidePins()));
         }
+    }
+
+    @GuardedBy("loaded")
+    private boolean fitsBesidePins() {
+        return bytes.get() - limits.bytes() <= source.allowanceForPins()
+                && loaded.size() + loading.size() <= limits.values()
+                && loaded.stream().allMatch(slot -> slot.pins.get() > 0);
     }
 
     /* Two rounds, since a value that was used again is spared once. */

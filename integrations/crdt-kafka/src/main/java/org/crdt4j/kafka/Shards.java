@@ -108,6 +108,12 @@ final class Shards {
             replaced.accept(before.replica, after.replica);
         }
 
+        /* An application that listens to all shards has none to close. By default it is refused only when the heap is nearly full. */
+        @Override
+        public long allowanceForPins() {
+            return budget.limitsHeap() ? limits.bytes() / 3 : 0;
+        }
+
         @Override
         public RuntimeException full() {
             boolean isSize = cache.bytes() > limits.bytes();

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.CatchUp;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,7 @@ final class OpenBytesTest {
 
     private static final String VALUE = "x".repeat(10_000);
     private static final int SHARDS = 3;
+    private static final int IDS = 5_000;
 
     private final String name = SharedBroker.name();
 
@@ -98,6 +100,53 @@ final class OpenBytesTest {
             assertEquals(Reason.TOO_MANY_SHARDS, refusal.reason());
             assertTrue(refusal.getMessage().contains("openBytes"), refusal.getMessage());
             assertEquals(1, a.stats().openShards());
+        }
+    }
+
+    /* Stores sets, whose heap is many times their encoded size, and returns that heap. */
+    private long storeIds() {
+        try (KafkaObjects a = builder().open()) {
+            objects.forEach(object -> a.<Integer>set(object)
+                    .addAll(IntStream.range(0, IDS).boxed().toList()));
+        }
+        try (KafkaObjects a = builder().open()) {
+            readIds(a);
+            return a.engine().shards.all().stream()
+                    .mapToLong(shard ->
+                            ReplicaHost.of(shard.replica).housekeeping().heap())
+                    .sum();
+        }
+    }
+
+    private void readIds(KafkaObjects instance) {
+        for (String object : objects) {
+            assertEquals(IDS, instance.set(object).size());
+            instance.engine().shards.all().forEach(Shard::measureHeap);
+            instance.engine().shards.trim();
+        }
+    }
+
+    private KafkaObjectsBuilder withHeapLimit(long bytes) {
+        KafkaObjectsBuilder builder = builder();
+        builder.heap = 4 * bytes; // the shards get a quarter of so small a heap
+        return builder;
+    }
+
+    @Test
+    void heapLimit_closesNothingThatFits_yieldsToListeners_andIsReplacedByOpenBytes() {
+        long heap = storeIds();
+        try (KafkaObjects fitting = withHeapLimit(heap * 11 / 10).open();
+                KafkaObjects tooSmall = withHeapLimit(heap * 8 / 10).open();
+                KafkaObjects listening = withHeapLimit(heap * 8 / 10).open();
+                KafkaObjects explicit =
+                        withHeapLimit(heap / 10).openBytes(heap / 2).open()) {
+            objects.forEach(object -> listening.set(object).onChange(change -> {}));
+            for (KafkaObjects instance : List.of(fitting, listening, explicit)) {
+                readIds(instance);
+                assertEquals(SHARDS, instance.stats().openShards());
+            }
+            readIds(tooSmall);
+            Await.equal(SHARDS - 1, () -> tooSmall.stats().openShards());
         }
     }
 
