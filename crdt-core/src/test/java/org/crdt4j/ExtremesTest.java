@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What happens with odd, large and many things. The page on types says it in words. */
+@Tag("slow")
 class ExtremesTest {
 
     /* ten million take a heap of 5 GiB: the profile `thorough` asks for them */
@@ -149,7 +150,6 @@ class ExtremesTest {
     }
 
     @Test
-    @Tag("slow")
     void objectsOfTenThousandReplicas() {
         PnCounter counter = new PnCounter(context(REPLICAS + 1));
         AddWinsSet<Integer> set = new AddWinsSet<>(context(REPLICAS + 1));

@@ -24,6 +24,7 @@ import org.crdt4j.replica.ReplicatedDocument;
 import org.crdt4j.replica.host.Housekeeping;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.inspect.HeapSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A read builds only what has changed since the last one, and has the same result as a first read. */
@@ -202,6 +203,7 @@ final class KeptRecordsTest extends TwoWriters {
     }
 
     @Test
+    @Tag("slow")
     void editAmongFiveThousandItems_allocatesLessThan200Kilobytes() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         ann.write(Album.of(5_000));
@@ -218,6 +220,7 @@ final class KeptRecordsTest extends TwoWriters {
     }
 
     @Test
+    @Tag("slow")
     void removedContent_isNotKept_whereverTheRemovalComesFrom() {
         Song large = new Song(99, "la".repeat(500_000), 0);
         Album small = Album.of(30);

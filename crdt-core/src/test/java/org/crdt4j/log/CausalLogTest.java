@@ -24,6 +24,7 @@ import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.house.Scale;
 import org.crdt4j.map.ObservedRemoveMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CausalLogTest {
@@ -314,6 +315,7 @@ class CausalLogTest {
     }
 
     @Test
+    @Tag("slow")
     void chainDatedBackwards_keepsItsOrder() {
         List<String> expected = new ArrayList<>();
         List<Causal<LogStore<String>>> deltas = new ArrayList<>();

@@ -35,6 +35,7 @@ import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.store.SyncRules;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.set.GrowOnlySet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -197,6 +198,7 @@ class LargeObjectsTest {
 
     @ParameterizedTest
     @MethodSource("allKinds")
+    @Tag("slow")
     void parts_lostDoubledAndInAnyOrder_giveTheWhole(Kind kind) {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
@@ -219,6 +221,7 @@ class LargeObjectsTest {
 
     @ParameterizedTest
     @MethodSource("allKinds")
+    @Tag("slow")
     void snapshot_inTheMiddleOfATransfer_isOpenedAndTheRestStillCompletesIt(Kind kind) {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);

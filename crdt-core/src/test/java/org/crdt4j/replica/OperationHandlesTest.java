@@ -26,6 +26,7 @@ import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.Sums;
 import org.crdt4j.tree.MovableTree;
 import org.crdt4j.tree.TreeOperation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operation-based objects travel by the same protocol as all others. */
@@ -197,6 +198,7 @@ class OperationHandlesTest {
     }
 
     @Test
+    @Tag("slow")
     void operationThatCannotBeSent_isRefusedAndNothingHappens() {
         ReplicatedOperations<OpAddWinsSet<Object>, Operation<Object>, SetChange<Object>> things =
                 eu.operations("things", OpAddWinsSet.type());

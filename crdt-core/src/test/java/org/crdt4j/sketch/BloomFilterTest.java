@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.crdt4j.crdt.ValueChange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class BloomFilterTest {
     /* added elements are always found; of the others, nearly the promised proportion, depending on the seed */
     @ParameterizedTest
     @CsvSource({"1000,0.01", "20000,0.01", "20000,0.001", "5000,0.2", "100000,0.03"})
+    @Tag("slow")
     void falsePositives_areAsRareAsPromised(int elements, double rate) {
         int asked = 200_000;
         Random random = new Random(elements);

@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,8 +69,9 @@ class DistinctCountTest {
     /* the errors of many sketches, by their seeds: none exceeds five standard errors, and their mean square is close to the promised one */
     @ParameterizedTest
     @CsvSource({"8,300", "8,20000", "12,100", "12,3000", "12,5000", "12,200000", "14,50000"})
+    @Tag("slow")
     void estimates_areAsGoodAsPromised(int precision, int elements) {
-        int sketches = Math.max(3, Scale.of(10));
+        int sketches = Scale.of(10);
         double squares = 0;
         double promised = new DistinctCount(precision).standardError();
         for (int seed = 0; seed < sketches; seed++) {

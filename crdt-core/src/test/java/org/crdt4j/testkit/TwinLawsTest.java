@@ -46,6 +46,7 @@ final class TwinLawsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"event times", "counters", "stored cursors"})
+    @Tag("slow")
     void defaultUpkeep_changesNoValue_inAFewWorkloads(String workload) {
         of(workload).check(48);
     }

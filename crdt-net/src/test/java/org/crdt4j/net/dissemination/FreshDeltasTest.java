@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,7 @@ final class FreshDeltasTest {
 
     @ParameterizedTest
     @CsvSource({"3, 32", "4096, 8", "20000, 2"})
+    @Tag("slow")
     void longVersions_areKeptFewer_andStillShowALoss(int identities, int kept) {
         FreshDeltas news = new FreshDeltas(new Distances(peer -> STEP), List.of(PEER));
         VersionVector old = VersionVector.copyOf(

@@ -16,6 +16,7 @@ import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Rumours;
 import org.crdt4j.net.message.Rumour;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Shows that the simulations detect errors in the protocol. Each fault is one that an implementation may have, and must be found by the
  * same random schedules that the correct protocol passes.
  */
+@Tag("slow")
 final class MembershipFaultsTest {
     private static final int STORIES = 40;
 

@@ -24,6 +24,7 @@ import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -138,6 +139,7 @@ class MetricsTest {
 
     /** Loads all classes except Micrometer, as in an application without it. */
     @Test
+    @Tag("slow")
     void node_worksWithoutMicrometer() throws Exception {
         var own = new ClassLoader(null) {
             @Override

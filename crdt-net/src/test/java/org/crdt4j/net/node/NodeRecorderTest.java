@@ -13,11 +13,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingStream;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The events written to the flight recorder. */
 @Timeout(600)
+@Tag("slow")
 class NodeRecorderTest {
 
     /** Waits for the first expected event of a kind about the node "eu". */

@@ -28,6 +28,7 @@ import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +91,7 @@ final class OperatorLogTest {
         "none, secret, 'the other side has a secret, and this one has none', 'this node has a secret, and the other"
                 + " side has none'",
     })
+    @Tag("slow")
     void nodesOfDifferentProtection_bothSaySo(String accepting, String dialing, String accepts, String dials)
             throws Exception {
         try (CapturedLog log = new CapturedLog();
@@ -190,6 +192,7 @@ final class OperatorLogTest {
     }
 
     @Test
+    @Tag("slow")
     void forgottenClass_isNamedOnce_andNotAnyMoreWhenItIsRegistered() {
         Codec codec = Codec.builder().register(Price.class, 101).build();
         try (Replica replica = shop(codec)) {

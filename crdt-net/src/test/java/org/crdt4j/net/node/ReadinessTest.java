@@ -131,6 +131,7 @@ final class ReadinessTest {
     }
 
     @Test
+    @Tag("slow")
     void firstStart_needsNoManualStep() throws InterruptedException {
         assertGetData(start("a", "b:7400"), start("b", "a:7400"));
         assertGetData(start("alone", "alone:7400"));
@@ -191,6 +192,7 @@ final class ReadinessTest {
     }
 
     @Test
+    @Tag("slow")
     void rollout_losesNothingIfOldPodsStopWhenNewOnesHaveTheData() throws InterruptedException {
         List<GossipNode> running = List.of(pod("a0"), pod("b0"));
         assertGetData(running.get(0), running.get(1));

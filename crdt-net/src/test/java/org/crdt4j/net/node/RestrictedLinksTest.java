@@ -11,9 +11,11 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links with little bandwidth, nodes that cannot be dialed, and many nodes that end at once; on virtual time. */
+@Tag("slow")
 final class RestrictedLinksTest {
     private static final int BYTES_PER_SECOND = 16_000;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * distance, and a message takes up to 2 ms more. {@code -Dcrdt4j.links=1000:20-150} measures another cluster, given as the number of nodes
  * and the range of one-way delays in milliseconds; the first test prints the figures.
  */
+@Tag("slow")
 final class SlowLinksTest {
     private static final long SEED = Long.getLong("crdt4j.seed", 1);
     private static final Duration BETWEEN_CHANGES = Duration.ofMillis(100);
@@ -166,7 +167,6 @@ final class SlowLinksTest {
     }
 
     @Test
-    @Tag("slow")
     void changes_areEverywhereSoonThoughLinksAreSlow() {
         List<Integer> measured = Pattern.compile("[:-]")
                 .splitAsStream(System.getProperty("crdt4j.links", "25:100-100"))

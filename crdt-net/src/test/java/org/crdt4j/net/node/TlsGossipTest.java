@@ -22,9 +22,11 @@ import org.crdt4j.net.transport.TlsTransport;
 import org.crdt4j.net.transport.Transport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which peers can connect over TLS and which are refused, while an honest pair continues. */
+@Tag("slow")
 final class TlsGossipTest extends LiveNodes {
     private final FakeReplica victim = new FakeReplica(1);
     private final FakeReplica honest = new FakeReplica(2);

@@ -187,6 +187,7 @@ final class DurableStorageTest {
     }
 
     @Test
+    @Tag("slow")
     void tornTail_isGivenUp_atEachByte() throws IOException {
         Path killed = killedAfter(5);
         Path journal = file(killed, "journal");

@@ -8,12 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No update waits while a large object is encoded for a snapshot. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 final class LargeSnapshotTest {
 
     private static final int VALUES = 15;

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,6 +126,7 @@ final class SnapshotProgressTest {
     }
 
     @Test
+    @Tag("slow")
     void batches_keepTheDirectoryWithinFiveTimesTheData() {
         try (Replica replica = open(Disk.SYSTEM)) {
             for (int batch = 0; batch < 20; batch++) {

@@ -21,11 +21,13 @@ import javax.net.ssl.SSLSocket;
 import org.crdt4j.net.reason.RejectReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A certificate that the trust manager no longer accepts is refused on the next connection, even if the previous one succeeded. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 final class TlsRevocationTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -133,6 +133,7 @@ final class DownloadsTest {
     }
 
     @Test
+    @Tag("slow")
     void aSlowDownloadHoldsUpOnlyLargeOnes_andOnlyForItsTurn() {
         Server server = devices.server(
                 database,

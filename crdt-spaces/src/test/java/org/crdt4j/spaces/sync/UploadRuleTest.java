@@ -33,6 +33,7 @@ import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the rule of an endpoint sees, and what becomes of the changes that it refuses. */
@@ -322,6 +323,7 @@ final class UploadRuleTest {
     }
 
     @Test
+    @Tag("slow")
     void anUploadInPartsLosesOnlyItsRefusedChange() {
         ann.goOffline("s");
         for (int index = 0; index < 8; index++) {

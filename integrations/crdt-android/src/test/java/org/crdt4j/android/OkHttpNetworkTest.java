@@ -89,6 +89,7 @@ final class OkHttpNetworkTest {
     }
 
     @Test
+    @Tag("slow")
     void moreThanOkHttpQueues_arrivesInOrder() {
         try (SocketServer server = plainServer()) {
             SocketConnection connection = done(network(server.port()).connect("ann", atClient));

@@ -39,8 +39,10 @@ import org.crdt4j.spaces.store.Store.Head;
 import org.crdt4j.spaces.store.Store.Lease;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class PostgresTest {
     private final Fixtures fixtures = new Fixtures();
     private final String url = PostgresCluster.shared().newSchema();

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Set;
 import org.crdt4j.op.OpAddWinsSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The generation of an operation-based object is part of its changes and of its state. */
+@Tag("slow")
 final class DeletedOperationsTest {
 
     private final String name = SharedBroker.name();

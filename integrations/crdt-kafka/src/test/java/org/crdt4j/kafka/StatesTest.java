@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** States are all that is left of changes when their retention has passed: each rule for writing them is broken once here, or tried at its limit. */
+@Tag("slow")
 final class StatesTest {
 
     private final String name = SharedBroker.name();
@@ -103,7 +104,6 @@ final class StatesTest {
     }
 
     @Test
-    @Tag("slow")
     void writerThatWakesUpLate_isRefused_andHarmsNothing() throws Exception {
         try (KafkaObjects a = builder("a").open();
                 KafkaObjects b = builder("b").open()) {
@@ -165,7 +165,6 @@ final class StatesTest {
     }
 
     @Test
-    @Tag("slow")
     void shortLivedInstances_writeStates_andOnlyThenAreChangesDeleted() throws Exception {
         try (Admin admin = Admin.create(SharedBroker.properties())) {
             builder("a").open().close();
@@ -267,7 +266,6 @@ final class StatesTest {
     }
 
     @Test
-    @Tag("slow")
     void sleeperWhoseNameWasTaken_isNotConfirmedByTheStatesOfTheOther() throws Exception {
         try (KafkaObjects first = builder("a").open();
                 KafkaObjects second = builder("a").open()) {
@@ -290,7 +288,6 @@ final class StatesTest {
     }
 
     @Test
-    @Tag("slow")
     void producerOfStates_isKept_untilItIsFencedOrIdle() {
         try (KafkaObjects a = builder("a").open();
                 KafkaObjects b = builder("b").open()) {
@@ -310,7 +307,6 @@ final class StatesTest {
     }
 
     @Test
-    @Tag("slow")
     void changesInPacks_areCounted_byAnInstanceThatHasNotOpenedTheShard() {
         try (KafkaObjects a = builder("a").open()) {
             IntStream.range(0, 5_000).forEach(each -> a.counter("count").increment());
@@ -322,7 +318,6 @@ final class StatesTest {
     }
 
     @Test
-    @Tag("slow")
     void statesShrink_whenAQuietShardHasDroppedItsObjects_andASleeperLearnsOfTheDeletions() throws Exception {
         try (KafkaObjects sleeper = builder("sleeper").open()) {
             sleeper.confirm(() ->
@@ -379,7 +374,6 @@ final class StatesTest {
     }
 
     @Test
-    @Tag("slow")
     void objectsThatAreEmptyForLong_leaveTheStates() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
         InstantSource clock = now::get;
@@ -410,7 +404,6 @@ final class StatesTest {
     }
 
     @Test
-    @Tag("slow")
     void changeThatIsLargerThanARecord_comesWhole() {
         try (KafkaObjects a = builder("a").open();
                 KafkaObjects b = builder("b").open()) {
@@ -432,7 +425,6 @@ final class StatesTest {
     }
 
     @Test
-    @Tag("slow")
     void typeThatOldInstancesDoNotKnow_survivesTheirStates() throws Exception {
         Stages stages = Stages.builder().path("new", "paid", "sent").build();
         try (KafkaObjects old = builder("old").open()) {

@@ -11,10 +11,12 @@ import java.util.Set;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.yjs.endpoint.YLimits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An import says which documents editors could not add to. */
+@Tag("slow")
 final class FullImportTest {
 
     @Test

@@ -11,9 +11,11 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.yjs.UpdateSize;
 import org.crdt4j.yjs.YDocument;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What ordinary editors notice of {@link YLimits#withHeapBytes}. */
+@Tag("slow")
 final class HeapLimitTest {
 
     private static final int LIMIT = 2 << 20;

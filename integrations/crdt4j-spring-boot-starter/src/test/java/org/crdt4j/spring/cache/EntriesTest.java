@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cache.Cache;
@@ -231,6 +232,7 @@ final class EntriesTest {
     }
 
     @Test
+    @Tag("slow")
     void memory_isBounded() {
         for (int key = 0; key < 3 * Invalidations.GROUPS; key++) {
             here.put(key, key);

@@ -17,6 +17,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -214,6 +215,7 @@ final class TransactionsTest {
     }
 
     @Test
+    @Tag("slow")
     void randomTransactions_readTheirWritesAndLeaveOthersTheCommittedValues() {
         for (int seed = 0; seed < 100; seed++) {
             cache.clear();
