@@ -60,6 +60,12 @@ public final class Pinning {
         }
     }
 
+    /** Returns the name of the carrier of the current virtual thread. Only the thread's description has it. */
+    static String currentCarrier() {
+        String description = Thread.currentThread().toString();
+        return description.substring(description.lastIndexOf('@') + 1);
+    }
+
     /** Starts a virtual thread that does nothing. It stays alive until a carrier is free. Returns null if reflection is not allowed. */
     static @Nullable Thread startProbe() {
         Runnable nothing = () -> {};

@@ -3,9 +3,12 @@ package org.crdt4j.platform;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
@@ -22,7 +25,13 @@ public final class VirtualWaiters {
     private static final long RECHECK_NANOS = 200_000;
     private static final long FIRST_PAUSE_NANOS = 1_000_000;
     private static final long PROBED_PAUSE_NANOS = 8 * FIRST_PAUSE_NANOS;
-    private static final long LONGEST_PAUSE_NANOS = 256 * FIRST_PAUSE_NANOS;
+    private static final long LONG_PAUSE_NANOS = 256 * FIRST_PAUSE_NANOS;
+
+    /* the number of threads in all queues */
+    private static final AtomicInteger WAITING = new AtomicInteger();
+
+    /* for the name of each carrier, the waiter that has parked there last */
+    private static final Map<String, Thread> LAST_PARKED = new ConcurrentHashMap<>();
 
     /* The monitor guards the set, and no thread waits for anything under it. */
     private final Set<Thread> threads = new LinkedHashSet<>();
@@ -50,11 +59,13 @@ public final class VirtualWaiters {
     /** Repeats an attempt until it succeeds, and returns false if the time is over first. The attempt gets the nanoseconds waited so far. */
     boolean await(LongPredicate attempt, long nanos) throws InterruptedException {
         boolean hasSucceeded = false;
+        WAITING.incrementAndGet();
         try {
             enqueue();
             hasSucceeded = repeat(attempt, nanos);
             return hasSucceeded;
         } finally {
+            WAITING.decrementAndGet();
             dequeue();
             if (!hasSucceeded) {
                 wakeFirst(); // this thread may have been woken instead of that one
@@ -81,29 +92,50 @@ public final class VirtualWaiters {
     private boolean repeat(LongPredicate attempt, long nanos) throws InterruptedException {
         long start = System.nanoTime();
         long pause = FIRST_PAUSE_NANOS;
-        Thread probe = null;
+        boolean starvesOthers = false;
         for (long waited = 0; !attempt.test(waited); waited = System.nanoTime() - start) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             } else if (waited >= nanos) {
                 return false;
-            } else if (probe != null && probe.isAlive()) { // this thread has a carrier, and others get none
+            } else if (starvesOthers) {
                 pause = PROBED_PAUSE_NANOS;
                 waitWithSpareCarrier(Math.min(pause, nanos - waited));
-                /* The probe may only have been late. A thread that is not pinned must then give up its carrier, which runs the next probe. */
-                probe = Pinning.startProbe();
-                LockSupport.parkNanos(this, RECHECK_NANOS);
+                starvesOthers = parkAndProbe(RECHECK_NANOS);
             } else {
-                probe = pause >= PROBED_PAUSE_NANOS ? Pinning.startProbe() : null;
-                LockSupport.parkNanos(this, Math.min(pause, nanos - waited));
-                if (System.nanoTime() - start - waited < pause) {
-                    probe = null; // this thread was woken early, so the probe has not had its time
+                if (pause < PROBED_PAUSE_NANOS) {
+                    LockSupport.parkNanos(this, Math.min(pause, nanos - waited));
                 } else {
-                    pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
+                    starvesOthers = parkAndProbe(Math.min(pause, nanos - waited));
+                }
+                if (System.nanoTime() - start - waited >= pause) {
+                    pause = Math.min(2 * pause, longestPause());
                 }
             }
         }
         return true;
+    }
+
+    /* The attempts of all waiters together must not keep a carrier busy. */
+    private static long longestPause() {
+        return Math.max(LONG_PAUSE_NANOS, WAITING.get() * FIRST_PAUSE_NANOS);
+    }
+
+    /**
+     * Parks, and returns whether this thread seems to have kept its carrier while a new thread got none. A late probe alone does not show that:
+     * a carrier prefers the queue of its last task, so waiters that are not pinned could take turns on it for ever.
+     */
+    private boolean parkAndProbe(long nanos) {
+        Thread probe = Pinning.startProbe();
+        String carrier = Pinning.currentCarrier();
+        LAST_PARKED.put(carrier, Thread.currentThread());
+        long start = System.nanoTime();
+        LockSupport.parkNanos(this, nanos);
+        return LAST_PARKED.remove(carrier, Thread.currentThread())
+                && System.nanoTime() - start >= nanos
+                && probe != null
+                && probe.isAlive()
+                && carrier.equals(Pinning.currentCarrier());
     }
 
     private static void waitWithSpareCarrier(long nanos) throws InterruptedException {

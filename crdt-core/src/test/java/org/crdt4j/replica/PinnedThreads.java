@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.platform.RetryingLock;
 import org.crdt4j.platform.VirtualWaiters;
@@ -32,6 +33,7 @@ final class PinnedThreads {
         PinnedThreads program = new PinnedThreads();
         program.requestsWithAListener();
         program.updatesThatLog();
+        program.manyWaitersBehindAnUpdate();
         program.updateThatWaitsForAnotherReplica();
         program.failedAndNestedUpdates();
         for (boolean isFair : List.of(false, true)) {
@@ -80,6 +82,28 @@ final class PinnedThreads {
         logger.unlock();
         awaitAll();
         assertEquals(2, replica.counter("orders").value());
+    }
+
+    /* The free carrier is held up for a while, so that all waiters find their probes late. They must still leave it to other threads. */
+    private void manyWaitersBehindAnUpdate() throws Exception {
+        Replica replica = Replica.builder("eu").open();
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        startUntilItWaits(() -> replica.update(tx -> answer.join()));
+        for (int round = 0; round < 10; round++) {
+            for (int waiter = 0; waiter < 20; waiter++) {
+                start(() -> replica.counter("orders").increment());
+            }
+            Object monitor = new Object();
+            startUntilItWaits(() -> {
+                        synchronized (monitor) {
+                            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(30));
+                        }
+                    })
+                    .join();
+        }
+        start(() -> answer.complete(null));
+        awaitAll();
+        assertEquals(200, replica.counter("orders").value());
     }
 
     private void updateThatWaitsForAnotherReplica() throws Exception {
