@@ -37,9 +37,9 @@ final class Compactor implements Runnable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /* In a burst, states would be due all the time. They then get a tenth of it, so that they do not slow down the changes. */
-    private static final int PAUSE_FACTOR = 10;
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /* In a burst, states would be due all the time. They then get a twentieth of it, so that they do not slow down the changes. */
+    private static final int PAUSE_FACTOR = 20;
+    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /**
      * When to write states.
