@@ -40,7 +40,7 @@ public final class VirtualWaiters {
     VirtualWaiters() {}
 
     /** Like {@link CompletableFuture#join}, for a future that another virtual thread may have to complete. */
-    public static <T extends @Nullable Object> T join(CompletableFuture<T> future) {
+    public static @Nullable Object join(CompletableFuture<?> future) {
         if (!future.isDone() && Pinning.affectsCurrentThread()) {
             VirtualWaiters alone = new VirtualWaiters();
             var unused = future.whenComplete((result, failure) -> alone.wakeFirst());

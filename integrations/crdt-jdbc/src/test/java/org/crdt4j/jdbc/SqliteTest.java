@@ -33,6 +33,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Append;
@@ -217,7 +218,7 @@ final class SqliteTest {
 
     @Test
     void missingDriver_isNamed() throws Exception {
-        URL[] ours = Stream.of(JdbcStore.class, Store.class)
+        URL[] ours = Stream.of(JdbcStore.class, Store.class, Replica.class)
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .toArray(URL[]::new);
         assertNotNull(DriverManager.getDriver("jdbc:sqlite:"), "drivers are loaded, but not for this loader");
