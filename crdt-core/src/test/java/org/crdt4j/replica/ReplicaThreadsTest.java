@@ -32,12 +32,14 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Several threads use one replica at once. How they interleave is different every time; what must come out is not: every change counts
  * once, every listener hears every change once and in order, and no thread waits forever.
  */
+@Tag("slow")
 class ReplicaThreadsTest {
 
     private static final int WRITERS = 3;

@@ -24,9 +24,11 @@ import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What spaces do by themselves: snapshots, compaction and expiry. */
+@Tag("slow")
 final class UpkeepTest {
 
     private final AtomicLong millis =

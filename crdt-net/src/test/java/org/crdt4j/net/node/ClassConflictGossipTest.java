@@ -18,9 +18,11 @@ import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes compare their registered classes when a link opens. */
+@Tag("slow")
 final class ClassConflictGossipTest extends LiveNodes {
     private static final Flight FLIGHT = new Flight("DUB", "MAD");
 

@@ -14,9 +14,11 @@ import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What would lose data is refused before anything is written, with the remedy. */
+@Tag("slow")
 final class RefusalsTest {
 
     private final String name = SharedBroker.name();
