@@ -123,7 +123,7 @@ final class FieldForm {
                         && former.register().hasTwins());
     }
 
-    /** Returns whether a value that was read may have a mutable part which each read has to build anew. */
+    /** Returns whether a value that was read may have a mutable part which each read has to build again. */
     boolean hasMutableValues() {
         if (compound instanceof ListForm list) {
             return list.item().hasMutableValues();

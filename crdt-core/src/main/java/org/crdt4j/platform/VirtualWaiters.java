@@ -123,7 +123,7 @@ public final class VirtualWaiters {
 
     /**
      * Parks, and returns whether this thread seems to have kept its carrier while a new thread got none. A late probe alone does not show that:
-     * a carrier prefers the queue of its last task, so waiters that are not pinned could take turns on it for ever.
+     * a carrier prefers the queue of its last task, so waiters that are not pinned could take turns on it forever.
      */
     private boolean parkAndProbe(long nanos) {
         Thread probe = Pinning.startProbe();

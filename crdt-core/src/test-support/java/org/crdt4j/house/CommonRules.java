@@ -30,7 +30,7 @@ public final class CommonRules {
                 }
             });
 
-    /** On JDK 21, pinned virtual threads can wait for ever in the queue of a plain lock. */
+    /** On JDK 21, pinned virtual threads can wait forever in the queue of a plain lock. */
     @ArchTest
     public static final ArchRule locksAreRetryingLocks = noClasses()
             .that()

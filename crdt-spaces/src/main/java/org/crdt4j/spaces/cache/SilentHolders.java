@@ -11,7 +11,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.Replica;
 
-/** Describes who has the rights for which a call has waited in vain, at most once a minute. Thread-safe. */
+/** Describes who has the rights for which a call has timed out, at most once a minute. Thread-safe. */
 public final class SilentHolders {
 
     private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -117,7 +117,7 @@ public final class RightsFetcher {
         fetch(space, counter, BigInteger.valueOf(amount), need -> BigInteger.valueOf(Long.MAX_VALUE));
     }
 
-    /** Logs who has the rights for which a call has waited in vain. */
+    /** Logs who has the rights for which a call has timed out. */
     public void timedOut(String space, String counter) {
         LoadedSpace loaded = spaces.cache.peek(space);
         if (loaded != null && !loaded.hasStrandedRights) { // those have a warning of their own
