@@ -92,7 +92,8 @@ final class MutatedMessagesTest {
                 }
             }
             assertArrayEquals(stateBytes, CODEC.encode(type.type(), live.state()));
-            assertTrue(repeats < MUTATIONS / 100, () -> "measured twice: " + repeats);
+            /* Loading classes causes a few repetitions, however small the number of mutations is. */
+            assertTrue(repeats < Math.max(15, MUTATIONS / 100), () -> "measured twice: " + repeats);
             assertTrue(refused > MUTATIONS / 3, () -> "refused only " + refused);
             assertTrue(harmless > MUTATIONS / 100, () -> "accepted only " + harmless);
         }
