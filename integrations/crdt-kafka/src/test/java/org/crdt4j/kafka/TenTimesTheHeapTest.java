@@ -43,6 +43,7 @@ final class TenTimesTheHeapTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx" + heap,
                         "-XX:+UseSerialGC",
+                        "-XX:MarkSweepDeadRatio=0", // or garbage that a collection leaves would count as data
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+ExitOnOutOfMemoryError",
                         "-cp",
