@@ -20,10 +20,10 @@ public final class SmallPod {
     public record Order(int id, boolean paid, String city, Set<Integer> items) {}
 
     private enum Type {
-        COUNTERS(24_000),
-        SETS(1_000),
-        MAPS(620),
-        RECORDS(3_300);
+        COUNTERS(29_000),
+        SETS(1_250),
+        MAPS(775),
+        RECORDS(4_100);
 
         final int objectsInAShard;
 
