@@ -80,11 +80,7 @@ final class Alarm implements Runnable {
             });
             checkedAt = System.nanoTime();
             report(found);
-            for (Shard shard : shards.all()) {
-                if (closed.getCount() > 0) {
-                    shard.upkeep.forgetAsDeclared();
-                }
-            }
+            shards.forEachOpen(shard -> shard.upkeep.forgetAsDeclared());
         } catch (RuntimeException failure) {
             LOGGER.log(Level.DEBUG, "the states of " + layout.name() + " cannot be checked", failure);
             if (Duration.ofNanos(System.nanoTime() - checkedAt).compareTo(limit) > 0) {

@@ -61,7 +61,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
                     + " after a restart, or start an instance under that name";
 
     /* the shards that a thread uses within confirm */
-    private static final ThreadLocal<@Nullable Set<Shard>> USED = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Set<Receipt>> USED = new ThreadLocal<>();
 
     private final TopicLayout layout;
     private final Engine engine;
@@ -101,9 +101,9 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         try {
             return use.apply(shard.replica);
         } finally {
-            Set<Shard> noted = USED.get();
-            if (noted != null && noted.add(shard)) {
-                noted.removeIf(Shard::isClosedAndConfirmed); // a long batch would keep them in the heap
+            Set<Receipt> noted = USED.get();
+            if (noted != null && noted.add(shard.receipt)) {
+                noted.removeIf(Receipt::isClosedAndConfirmed); // a long batch opens shards again and again
             }
             try {
                 if (!isInside(shard.replica)) {
@@ -293,8 +293,8 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      *     {@link KafkaObjectsException} if they are lost because another process has the name of this instance
      */
     public CompletableFuture<Void> confirm(Runnable changes) {
-        Set<Shard> before = USED.get();
-        Set<Shard> mine = new HashSet<>();
+        Set<Receipt> before = USED.get();
+        Set<Receipt> mine = new HashSet<>();
         USED.set(mine);
         try {
             changes.run();
@@ -309,9 +309,9 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         return all(List.copyOf(mine));
     }
 
-    private static CompletableFuture<Void> all(List<Shard> changed) {
+    private static CompletableFuture<Void> all(List<Receipt> changed) {
         return CompletableFuture.allOf(
-                changed.stream().map(shard -> shard.outbox().confirmation()).toArray(CompletableFuture<?>[]::new));
+                changed.stream().map(Receipt::confirmation).toArray(CompletableFuture<?>[]::new));
     }
 
     /**
@@ -504,8 +504,11 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         }
     }
 
-    private List<Shard> valid() {
-        return shards.all().stream().filter(shard -> !shard.isStale()).toList();
+    private List<Receipt> valid() {
+        return shards.all().stream()
+                .filter(shard -> !shard.isStale())
+                .map(shard -> shard.receipt)
+                .toList();
     }
 
     /** Stops without waiting, as if the process were killed; for tests. */

@@ -55,8 +55,9 @@ final class Maintenance implements Runnable {
         }
         while (!closed) {
             boolean isDone = true;
-            for (Shard shard : shards.all()) {
-                if (!closed && !shard.isStale() && shard.outbox().isBehind()) {
+            for (int partition : shards.partitions(shard -> shard.outbox().isBehind())) {
+                Shard shard = shards.peek(partition);
+                if (!closed && shard != null) {
                     isDone &= attempt("changes cannot be written", () -> write(shard));
                 }
             }

@@ -22,6 +22,7 @@ final class Shard extends Cached implements Inbox.Own {
     final Inbox inbox;
     final Footprint footprint;
     final ShardUpkeep upkeep;
+    final Receipt receipt = new Receipt(() -> outbox().confirmation());
 
     private final Consumer<Shard> onDisplaced;
     private final Consumer<Shard> onClosed;
@@ -90,11 +91,6 @@ final class Shard extends Cached implements Inbox.Own {
         return hasWritten;
     }
 
-    /** Whether it was closed with all its changes in the log. */
-    boolean isClosedAndConfirmed() {
-        return closed && outbox().isConfirmed();
-    }
-
     @Override
     protected boolean staysWhenIdle() {
         return LifeCycle.hasOwnRights(replica);
@@ -146,6 +142,9 @@ final class Shard extends Cached implements Inbox.Own {
                         "partition " + partition + " was closed before its last changes were confirmed, since "
                                 + failure))
                 .orElseGet(Shards::closed));
+        if (outbox != null) {
+            receipt.close();
+        }
         replica.close();
         onClosed.accept(this);
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
@@ -187,28 +188,38 @@ final class Shards {
 
     /** Runs background work on each shard that can be changed, which stays open meanwhile. */
     void forEachWritable(Consumer<Shard> work) {
-        for (int partition : partitions()) { // a list of the shards would keep closed ones in the heap
-            Shard shard = cache.acquireIfReady(partition);
-            if (shard != null) {
-                try {
-                    if (shard.isWritable()) {
-                        work.accept(shard);
-                    }
-                } finally {
-                    cache.releaseUnused(shard);
-                }
+        forEachOpen(shard -> {
+            if (shard.isWritable()) {
+                work.accept(shard);
+            }
+        });
+    }
+
+    /** Runs background work on each shard that is not stale. With a list of {@link #all}, it would keep closed shards in the heap. */
+    void forEachOpen(Consumer<Shard> work) {
+        partitions(shard -> true).forEach(partition -> ifOpen(partition, work));
+    }
+
+    /* The shard stays open meanwhile, so that the budget counts it for as long as it is in the heap. */
+    private void ifOpen(int partition, Consumer<Shard> work) {
+        Shard shard = cache.acquireIfReady(partition);
+        if (shard != null) {
+            try {
+                work.accept(shard);
+            } finally {
+                cache.releaseUnused(shard);
             }
         }
     }
 
-    private List<Integer> partitions() {
-        return all().stream().map(shard -> shard.partition).toList();
+    /** Returns the numbers of the open shards that meet a condition. */
+    List<Integer> partitions(Predicate<Shard> condition) {
+        return all().stream().filter(condition).map(shard -> shard.partition).toList();
     }
 
     /** Returns the numbers of the shards that this instance has changed. */
     Set<Integer> written() {
-        Set<Integer> written = new TreeSet<>();
-        all().stream().filter(Shard::hasWritten).forEach(shard -> written.add(shard.partition));
+        Set<Integer> written = new TreeSet<>(partitions(Shard::hasWritten));
         written.addAll(writtenAndClosed);
         return written;
     }
@@ -235,8 +246,8 @@ final class Shards {
 
     /** Replaces the stale shards, so that their listeners go on. */
     void reopenStale() {
-        for (Shard shard : all()) {
-            Shard successor = shard.isStale() ? cache.acquireIfLoaded(shard.partition) : null;
+        for (int partition : partitions(Shard::isStale)) {
+            Shard successor = cache.acquireIfLoaded(partition);
             if (successor != null) {
                 cache.releaseUnused(successor);
             }
@@ -246,7 +257,11 @@ final class Shards {
     /** Closes idle shards, and others if the total size has outgrown the limit. */
     void trim() {
         /* measured from half the limit on, so that the bounds are tight when another shard needs room */
-        all().forEach(bytes() > limits.bytes() / 2 ? Shard::measure : Shard::count);
+        if (bytes() > limits.bytes() / 2) {
+            forEachOpen(Shard::measure);
+        } else {
+            all().forEach(Shard::count);
+        }
         measureHeap();
         cache.trim();
     }
@@ -257,7 +272,7 @@ final class Shards {
             all().stream()
                     .max(Comparator.comparingDouble(shard -> shard.footprint.relativeGrowth()))
                     .filter(shard -> shard.footprint.relativeGrowth() > LEAST_GROWTH_TO_MEASURE)
-                    .ifPresent(Shard::measureHeap);
+                    .ifPresent(shard -> ifOpen(shard.partition, Shard::measureHeap));
         }
     }
 
@@ -273,7 +288,7 @@ final class Shards {
         return List.copyOf(opening);
     }
 
-    /** Returns the open shards. */
+    /** Returns the open shards, for a brief look. */
     List<Shard> all() {
         return cache.values();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,51 @@ final class OpenBytesTest {
                 KafkaStats stats = a.stats();
                 assertTrue(stats.openBytes() > 10_000 && stats.openBytes() <= 25_000, stats.toString());
             }
+        }
+    }
+
+    private static WeakReference<Object> replicaOf(KafkaObjects instance, int shard) {
+        return new WeakReference<>(instance.engine().shards.peek(shard).replica);
+    }
+
+    private static void awaitCollected(WeakReference<Object> replica) {
+        Await.until(() -> {
+            System.gc();
+            return replica.refersTo(null);
+        });
+    }
+
+    @Test
+    void closedShard_leavesTheHeap_whileABatchThatChangedItGoesOn() {
+        try (KafkaObjects a = builder().openBytes(25_000).open()) {
+            a.confirm(() -> {
+                        a.<String>register(objects.get(0)).assign(VALUE);
+                        WeakReference<Object> first = replicaOf(a, 0);
+                        a.<String>register(objects.get(1)).onChange(change -> {}); // so that this one stays
+                        a.<String>register(objects.get(1)).assign(VALUE + VALUE);
+                        Await.equal(1, () -> a.stats().openShards());
+                        awaitCollected(first);
+                    })
+                    .join();
+        }
+        try (KafkaObjects b = builder().open()) {
+            assertEquals(Optional.of(VALUE), b.<String>register(objects.get(0)).value());
+        }
+    }
+
+    @Test
+    void closedShard_leavesTheHeap_whileBackgroundWorkRunsOnAnother() {
+        try (KafkaObjects a = builder().openShards(2).open()) {
+            a.counter(objects.get(0)).increment();
+            a.counter(objects.get(1)).increment();
+            List<Integer> visited = new ArrayList<>();
+            a.engine().shards.forEachOpen(shard -> {
+                visited.add(shard.partition);
+                WeakReference<Object> other = replicaOf(a, 1 - shard.partition);
+                a.counter(objects.get(2)).increment();
+                awaitCollected(other);
+            });
+            assertEquals(1, visited.size());
         }
     }
 
