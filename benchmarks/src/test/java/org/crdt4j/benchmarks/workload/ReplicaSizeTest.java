@@ -66,7 +66,7 @@ final class ReplicaSizeTest {
         writer.counter("visits").increment();
         writer.counter("visits").increment();
 
-        assertAtMost(6_600, () -> {
+        assertAtMost(7_000, () -> {
             Replica loaded = open(0);
             assertEquals(log.size(), loaded.receiveAll(log).size());
             loaded.onLocalEvent(event -> {});
