@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
@@ -113,13 +114,13 @@ final class SpaceLifeCycleTest extends LifeCycleContract {
         @Override
         public void kill() {
             isKilled = true;
-            Thread.currentThread().interrupt(); // ends the wait for the last changes
-            try {
-                spaces.close();
-            } catch (StoreException unconfirmed) { // as after a kill
-            } finally {
-                Thread.interrupted();
-            }
+            FutureTask<Boolean> closing = new FutureTask<>(spaces::close, true); // it fails if changes are unconfirmed
+            Thread thread = new Thread(closing);
+            thread.start();
+            Await.until(() -> {
+                thread.interrupt(); // ends the wait for the last changes
+                return closing.isDone();
+            });
         }
 
         @Override
