@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.annotation.InternalApi;
@@ -235,7 +236,16 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         }
         listening.add(kept);
         kept.settle();
-        return kept;
+        return droppedOnClose(kept);
+    }
+
+    /* The application may keep a closed subscription, which must not keep a replica in the heap after it was unloaded. */
+    private static Subscription droppedOnClose(Subscription subscription) {
+        AtomicReference<Subscription> current = new AtomicReference<>(subscription);
+        return () -> {
+            Objects.requireNonNull(current.get()).close();
+            current.set(() -> {});
+        };
     }
 
     private void run(String object, Consumer<? super Transaction> changes, Transaction tx) {

@@ -3,6 +3,7 @@ package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.lang.ref.WeakReference;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,13 @@ final class Await {
             last = present.get();
         }
         assertEquals(wanted, last);
+    }
+
+    static void collected(WeakReference<?> reference) {
+        until(() -> {
+            System.gc();
+            return reference.refersTo(null);
+        });
     }
 
     /* it runs in this process */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.TakeResult;
 import org.junit.jupiter.api.Test;
 
@@ -256,6 +258,30 @@ abstract class LifeCycleContract {
         try (Pod pod = forgetting()) {
             assertEquals(Set.of("tea"), pod.part(0).set("kept/0").elements());
             assertTrue(pod.objectsInMemory() < 10, pod.objectsInMemory() + " objects");
+        }
+    }
+
+    /* Returns a reference to a value that only the loaded part has. */
+    private static WeakReference<String> storeMotto(ReplicaObjects objects) {
+        objects.<String>register("motto/0").assign("tea".repeat(100));
+        return new WeakReference<>(objects.<String>register("motto/0").value().orElseThrow());
+    }
+
+    @Test
+    void unloaded_leavesTheHeap_whileTheApplicationKeepsHandlesAndClosedSubscriptions() {
+        try (Pod pod = plain("a", Duration.ofMillis(1))) {
+            var counter = pod.part(0).counter("orders/0");
+            Subscription subscription = counter.onChange(change -> {});
+            counter.increment();
+            WeakReference<String> motto = storeMotto(pod.part(0));
+            System.gc();
+            assertFalse(motto.refersTo(null));
+
+            subscription.close();
+            Await.equal(0, pod::loadedParts);
+            Await.collected(motto);
+            subscription.close();
+            assertEquals(1, counter.value());
         }
     }
 

@@ -65,13 +65,6 @@ final class OpenBytesTest {
         return new WeakReference<>(instance.engine().shards.peek(shard).replica);
     }
 
-    private static void awaitCollected(WeakReference<Object> replica) {
-        Await.until(() -> {
-            System.gc();
-            return replica.refersTo(null);
-        });
-    }
-
     @Test
     void closedShard_leavesTheHeap_whileABatchThatChangedItGoesOn() {
         try (KafkaObjects a = builder().openBytes(25_000).open()) {
@@ -81,7 +74,7 @@ final class OpenBytesTest {
                         a.<String>register(objects.get(1)).onChange(change -> {}); // so that this one stays
                         a.<String>register(objects.get(1)).assign(VALUE + VALUE);
                         Await.equal(1, () -> a.stats().openShards());
-                        awaitCollected(first);
+                        Await.collected(first);
                     })
                     .join();
         }
@@ -100,7 +93,7 @@ final class OpenBytesTest {
                 visited.add(shard.partition);
                 WeakReference<Object> other = replicaOf(a, 1 - shard.partition);
                 a.counter(objects.get(2)).increment();
-                awaitCollected(other);
+                Await.collected(other);
             });
             assertEquals(1, visited.size());
         }
