@@ -37,6 +37,19 @@ final class TenTimesTheHeapTest {
         assertTrue(all >= 10 * HEAP, "all shards take only " + all + " bytes");
     }
 
+    /* The limit is for one shard, since a busy machine can take very long for all. */
+    private static void awaitEnd(Process pod, Path output) throws Exception {
+        long before = 0;
+        while (!pod.waitFor(10, TimeUnit.MINUTES)) {
+            String printed = Files.readString(output);
+            long done = printed.lines()
+                    .filter(line -> line.startsWith(SmallPod.DONE))
+                    .count();
+            assertTrue(done > before, "the pod makes no progress:\n" + printed);
+            before = done;
+        }
+    }
+
     private String run(String task, long heap) throws Exception {
         Path output = folder.resolve(task);
         Process pod = new ProcessBuilder(
@@ -58,7 +71,7 @@ final class TenTimesTheHeapTest {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            assertTrue(pod.waitFor(20, TimeUnit.MINUTES), task + " has not ended");
+            awaitEnd(pod, output);
             String printed = Files.readString(output);
             assertEquals(0, pod.exitValue(), printed);
             System.out.print(task + ": " + printed);

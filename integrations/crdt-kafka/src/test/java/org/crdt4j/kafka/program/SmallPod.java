@@ -16,6 +16,9 @@ public final class SmallPod {
     /** The line that begins with this has the heap that one shard of each type takes. */
     public static final String SAMPLE = "bytes of four shards: ";
 
+    /** A line that begins with this follows each shard that was written or read. */
+    public static final String DONE = "done with shard ";
+
     /** An order. */
     public record Order(int id, boolean paid, String city, Set<Integer> items) {}
 
@@ -105,6 +108,7 @@ public final class SmallPod {
                 case RECORDS -> objects.document(name).write(order(id));
             }
         });
+        System.out.println(DONE + shard);
     }
 
     private void read(int shard) {
@@ -120,5 +124,6 @@ public final class SmallPod {
                 throw new AssertionError("object " + name + " of shard " + shard + " is wrong");
             }
         });
+        System.out.println(DONE + shard);
     }
 }
