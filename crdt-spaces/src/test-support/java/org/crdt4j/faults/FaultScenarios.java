@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -628,6 +629,51 @@ public abstract class FaultScenarios {
         assertEquals(0, one.spaces().stats().memory());
         assertThrows(CorruptDataException.class, () -> one.space("ann").exportTo(directory.resolve("ann")));
         assertFalse(Files.exists(directory.resolve("ann")));
+    }
+
+    private Store.Head appendAChange() throws FencedException {
+        Store.Append append = new Store.Append("ann", 0, List.of(new Store.Change("", new byte[] {1})));
+        return processes.store.lease(LONG).append(List.of(append)).get("ann");
+    }
+
+    @Test
+    public void marksThatWereMadeFromLostChanges_areRefused() throws FencedException {
+        Store store = processes.store;
+        assertTrue(store.mark("ann", Store.Head.NONE, "index", null, Map.of()));
+        Store.Head first = appendAChange();
+        Store.Head second = appendAChange();
+        Map<String, byte[]> writes = Map.of("index", new byte[] {1});
+
+        for (Store.Head lost : List.of(
+                new Store.Head(0, 1, second.tag()),
+                new Store.Head(0, 2, first.tag()),
+                new Store.Head(0, 3, second.tag()),
+                new Store.Head(1, 2, second.tag()))) {
+            assertFalse(store.mark("ann", lost, "index", null, writes), lost.toString());
+        }
+        assertFalse(store.mark("bob", first, "index", null, writes));
+
+        assertTrue(store.mark("ann", first, "index", null, writes));
+        assertTrue(store.snapshot("ann", second, new byte[] {2}));
+        assertFalse(store.mark("ann", second, "index", null, writes));
+        assertTrue(store.mark("ann", second, "index", writes.get("index"), writes));
+    }
+
+    @Test
+    public void snapshotThatReliesOnALostMark_isRefused() throws FencedException {
+        Store store = processes.store;
+        Store.Head head = appendAChange();
+        byte[] state = {2};
+        byte[] index = {3};
+
+        assertFalse(store.snapshot("ann", head, state, "index", index));
+        assertTrue(store.mark("ann", 0, "index", null, Map.of("index", index)));
+        assertFalse(store.snapshot("ann", head, state, "index", null));
+        assertFalse(store.snapshot("ann", head, state, "index", new byte[] {4}));
+        assertEquals(1, store.read("ann", 0).entries().size());
+
+        assertTrue(store.snapshot("ann", head, state, "index", index));
+        assertEquals(List.of(), store.read("ann", 0).entries());
     }
 
     @Test

@@ -75,7 +75,7 @@ public final class Archive {
         return new SpaceHistory(this, space);
     }
 
-    /** Works on the timeline of a space, and starts again if another process gets in between. */
+    /** Works on the timeline of a space, and starts again if another process or a failover gets in between. */
     <R> R with(String space, Function<Timeline, R> work) {
         return with(host.store(), space, work);
     }
@@ -109,12 +109,17 @@ public final class Archive {
      * @return whether the store took the snapshot
      */
     public boolean snapshot(Store store, String space, Store.Head head, byte[] state) {
-        Instant oldest = isOn ? with(store, space, timeline -> keep(timeline, head, state)) : Instant.MIN;
-        boolean isStored = store.snapshot(space, head, state);
-        if (!oldest.equals(Instant.MIN)) {
-            with(store, space, timeline -> thin(space, timeline, oldest));
+        if (!isOn) {
+            return store.snapshot(space, head, state);
         }
-        return isStored;
+        return with(store, space, timeline -> {
+            Instant oldest = keep(timeline, head, state);
+            boolean isStored = timeline.snapshot(head, state);
+            if (!oldest.equals(Instant.MIN)) {
+                with(store, space, saved -> thin(space, saved, oldest));
+            }
+            return isStored;
+        });
     }
 
     /* returns the time before which the history is due to be thinned, or Instant.MIN */
@@ -128,7 +133,8 @@ public final class Archive {
                 .mapToLong(Chapter::bytes)
                 .sum();
         if (bytes > Math.max(Chapter.MAX_BYTES, (long) ENTRIES_PER_STATE * state.length)
-                && index.chapterOf(head.position()) != null) {
+                && index.chapterOf(head.position()) != null
+                && timeline.continues(head)) {
             timeline.addState(head.position(), timeline.timeOf(head.position()), state);
         }
         Instant now = timeline.timeOf(index.chapters.lastKey());
@@ -185,7 +191,7 @@ public final class Archive {
             } else {
                 timeline.delete();
             }
-            return host.store().snapshot(space, head, state); // if not, a later one has replaced the log
+            return timeline.snapshot(head, state); // if not, a later one has replaced the log
         });
     }
 }

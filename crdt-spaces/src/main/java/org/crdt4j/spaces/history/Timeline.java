@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Timeline {
 
-    /** Says that another process has changed the archive meanwhile, so the work has to start again. */
+    /** Says that another process or a failover has changed the archive or the log meanwhile, so the work has to start again. */
     static final class Outdated extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -34,8 +34,8 @@ final class Timeline {
     final Store.Head head;
     private final Store store;
     private final String space;
-    private final byte @Nullable [] storedIndex;
     private final Set<String> storedMarks;
+    private byte @Nullable [] storedIndex;
 
     /* what the index lists and the store lacks */
     private final Map<Chapter, List<Entry>> newChapters = new HashMap<>();
@@ -170,6 +170,11 @@ final class Timeline {
         return new Store.Log(new Store.Head(head.generation(), position, 0), state, entries);
     }
 
+    /** Returns whether this log is known to go on from the head of an earlier read. After a failover it may have other changes. */
+    boolean continues(Store.Head earlier) {
+        return earlier.equals(head) || store.mark(space, earlier, Index.MARK, storedIndex, new HashMap<>());
+    }
+
     void addState(long position, Instant time, byte[] state) {
         index.states.put(position, time);
         newStates.put(position, state);
@@ -236,8 +241,18 @@ final class Timeline {
     }
 
     private void write(Map<String, byte @Nullable []> writes) {
-        if (!store.mark(space, head.generation(), Index.MARK, storedIndex, writes)) {
+        if (!store.mark(space, head, Index.MARK, storedIndex, writes)) {
             throw new Outdated();
         }
+        storedIndex = writes.get(Index.MARK);
+    }
+
+    /** Replaces the log up to a head by its state, provided that the archive is as it was saved. Returns whether the store took it. */
+    boolean snapshot(Store.Head upTo, byte[] state) {
+        boolean isStored = store.snapshot(space, upTo, state, Index.MARK, storedIndex);
+        if (!isStored) {
+            checkCurrent();
+        }
+        return isStored;
     }
 }

@@ -52,10 +52,15 @@ final class MemoryLog {
         return new Log(head, snapshot == null || snapshot.position() <= after ? null : snapshot, entries);
     }
 
-    boolean snapshot(Head seen, byte[] data) {
+    /** Returns whether a head is the present one, or a change of the log. */
+    boolean has(Head seen) {
         Row row = rows.get(seen.position());
         boolean inLog = seen.generation() == head.generation() && row != null && row.tag() == seen.tag();
-        if (seen.position() == 0 || !(inLog || seen.equals(head))) {
+        return inLog || seen.equals(head);
+    }
+
+    boolean snapshot(Head seen, byte[] data) {
+        if (seen.position() == 0 || !has(seen)) {
             return false;
         }
         snapshot = new Snapshot(seen.position(), data);

@@ -155,6 +155,13 @@ public final class MemoryStore implements Store {
         return log(space).snapshot(head, data);
     }
 
+    @InternalApi
+    @Override
+    public synchronized boolean snapshot(
+            String space, Head head, byte[] data, String mark, byte @Nullable [] expected) {
+        return Arrays.equals(mark(space, mark), expected) && snapshot(space, head, data);
+    }
+
     @Override
     public Head delete(String space) {
         Head head = beginGeneration(space);
@@ -205,6 +212,13 @@ public final class MemoryStore implements Store {
         }
         write(space, log, writes);
         return true;
+    }
+
+    @InternalApi
+    @Override
+    public synchronized boolean mark(
+            String space, Head head, String name, byte @Nullable [] expected, Map<String, byte @Nullable []> writes) {
+        return (head.position() == 0 || log(space).has(head)) && mark(space, head.generation(), name, expected, writes);
     }
 
     private void write(String space, MemoryLog log, Map<String, byte @Nullable []> writes) {

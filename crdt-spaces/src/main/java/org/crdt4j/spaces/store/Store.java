@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Head.stamped(randomTag, stamp)}, without which the servers load each changed space once more to find its deadline. A store that
  * wraps another one has to pass all three on. They are internal, so a later release may change them, and {@code StoreLaws} does not
  * check them.
+ *
+ * <p>The same holds for the internal forms of {@code snapshot} and {@code mark}. They keep the history of a space consistent with its log
+ * if the store loses commits between two calls, as in a failover.
  */
 public interface Store extends AutoCloseable {
 
@@ -166,6 +169,12 @@ public interface Store extends AutoCloseable {
      */
     boolean snapshot(String space, Head head, byte[] data);
 
+    /** Like the other form, but also returns false unless a mark has the expected value. The default does not compare the mark. */
+    @InternalApi
+    default boolean snapshot(String space, Head head, byte[] data, String mark, byte @Nullable [] expected) {
+        return snapshot(space, head, data);
+    }
+
     /** Deletes the changes, snapshot and marks of a space, and returns its new head: position 0 of the next generation. */
     Head delete(String space);
 
@@ -210,6 +219,16 @@ public interface Store extends AutoCloseable {
             String name,
             byte @Nullable [] expected,
             Map<String, byte @Nullable []> writes);
+
+    /**
+     * Like the other form, for marks that were made from a read of the log. It also returns false unless the head of that read is at
+     * position 0, or is still the head or a change of the log. The default compares only its generation.
+     */
+    @InternalApi
+    default boolean mark(
+            String space, Head head, String name, byte @Nullable [] expected, Map<String, byte @Nullable []> writes) {
+        return mark(space, head.generation(), name, expected, writes);
+    }
 
     /** Returns the marks of a space whose names start with the prefix and follow {@code after}, in the order of their names. */
     List<Mark> marks(String space, String prefix, String after, int limit);

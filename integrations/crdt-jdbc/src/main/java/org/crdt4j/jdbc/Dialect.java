@@ -70,14 +70,10 @@ interface Dialect {
 
     Map<String, Head> heads(Collection<String> spaces) throws SQLException;
 
-    boolean snapshot(String space, Head head, byte[] data) throws SQLException;
+    boolean snapshot(String space, Head head, byte[] data, String mark, byte @Nullable [] expected) throws SQLException;
 
     boolean mark(
-            String space,
-            int generation,
-            String name,
-            byte @Nullable [] expected,
-            Map<String, byte @Nullable []> writes)
+            String space, Head head, String name, byte @Nullable [] expected, Map<String, byte @Nullable []> writes)
             throws SQLException;
 
     /** Gives the next numbers of the feed to changed spaces, first to those that were reported longest ago. */

@@ -246,8 +246,15 @@ public final class JdbcStore implements Store {
 
     @Override
     public boolean snapshot(String space, Head head, byte[] data) {
+        return snapshot(space, head, data, "", null); // no mark has an empty name
+    }
+
+    @InternalApi
+    @Override
+    public boolean snapshot(String space, Head head, byte[] data, String mark, byte @Nullable [] expected) {
         Store.checkSpace(space);
-        return head.position() > 0 && call("save a snapshot", ready -> ready.snapshot(space, head, data));
+        return head.position() > 0
+                && call("save a snapshot", ready -> ready.snapshot(space, head, data, mark, expected));
     }
 
     @Override
@@ -305,10 +312,18 @@ public final class JdbcStore implements Store {
             String name,
             byte @Nullable [] expected,
             Map<String, byte @Nullable []> writes) {
+        return mark(space, new Head(generation, 0, 0), name, expected, writes);
+    }
+
+    @InternalApi
+    @Override
+    @SuppressWarnings("NullAway") // does not see the annotation of the values in the class file of the interface
+    public boolean mark(
+            String space, Head head, String name, byte @Nullable [] expected, Map<String, byte @Nullable []> writes) {
         Store.checkSpace(space);
         Store.checkName(name);
         writes.keySet().forEach(Store::checkName);
-        return call("write marks", ready -> ready.mark(space, generation, name, expected, writes));
+        return call("write marks", ready -> ready.mark(space, head, name, expected, writes));
     }
 
     @Override

@@ -52,6 +52,7 @@ final class Postgres implements Dialect {
                 where {guards} and old.space = given.space and old.generation = given.generation and old.snapshot_pos <= given.pos
                     and ((old.pos, old.tag) = (given.pos, given.tag)
                         or given.tag = (select tag from crdt_change c where c.space = given.space and c.pos = given.pos))
+                    and (select data from crdt_mark m where m.space = given.space and name = ?) is not distinct from ?::bytea
                 returning given.space, given.pos
             ), trimmed as (
                 delete from crdt_change where space = (select space from locked) and pos <= (select pos from locked)
@@ -64,8 +65,11 @@ final class Postgres implements Dialect {
     private static final String MARK = """
             with seen as (
                 select given.space, given.generation, coalesce(revision, 0) as revision
-                from (values (?::text, ?::int)) given (space, generation) left join crdt_space known using (space)
+                from (values (?::text, ?::int, ?::bigint, ?::bigint)) given (space, generation, pos, tag)
+                    left join crdt_space known using (space)
                 where {guards} and coalesce(known.generation, 0) = given.generation
+                    and (given.pos = 0 or (known.pos, known.tag) = (given.pos, given.tag)
+                        or given.tag = (select tag from crdt_change c where c.space = given.space and c.pos = given.pos))
                     and (select data from crdt_mark m where m.space = given.space and name = ?) is not distinct from ?::bytea
             ), locked as (
                 insert into crdt_space as old (space, generation, revision) select space, generation, revision + 1 from seen
@@ -288,19 +292,15 @@ final class Postgres implements Dialect {
     }
 
     @Override
-    public boolean snapshot(String space, Head head, byte[] data) throws SQLException {
-        return statement(
-                data.length,
-                session -> session.update(SNAPSHOT, space, head.generation(), head.position(), head.tag(), data) == 1);
+    public boolean snapshot(String space, Head head, byte[] data, String mark, byte @Nullable [] expected)
+            throws SQLException {
+        @Nullable Object[] values = {space, head.generation(), head.position(), head.tag(), mark, expected, data};
+        return statement(Session.sizeOf(values), session -> session.update(SNAPSHOT, values) == 1);
     }
 
     @Override
     public boolean mark(
-            String space,
-            int generation,
-            String name,
-            byte @Nullable [] expected,
-            Map<String, byte @Nullable []> writes)
+            String space, Head head, String name, byte @Nullable [] expected, Map<String, byte @Nullable []> writes)
             throws SQLException {
         String[] removed = writes.keySet().stream()
                 .filter(each -> writes.get(each) == null)
@@ -312,7 +312,9 @@ final class Postgres implements Dialect {
                 .map(each -> Objects.requireNonNull(writes.get(each)))
                 .toArray(byte[][]::new);
         Arrays.stream(data).forEach(Postgres::checkMark);
-        @Nullable Object[] values = {space, generation, name, expected, removed, written, data};
+        @Nullable
+        Object[] values = {space, head.generation(), head.position(), head.tag(), name, expected, removed, written, data
+        };
         while (true) {
             List<Boolean> done =
                     statement(Session.sizeOf(values), session -> session.query(MARK, row -> row.getBoolean(1), values));

@@ -236,6 +236,17 @@ final class Sqlite implements Dialect {
         return found.isEmpty() ? Head.NONE : found.get(0);
     }
 
+    /** Returns whether a head is the start of the log, its present head, or one of its changes. */
+    private static boolean isInLog(Session session, String space, Head seen) throws SQLException {
+        Head head = head(session, space);
+        String tagOfChange = "select tag from crdt_change where space = ? and pos = ?";
+        return seen.generation() == head.generation()
+                && (seen.position() == 0
+                        || seen.equals(head)
+                        || session.query(tagOfChange, row -> row.getLong(1), space, seen.position())
+                                .contains(seen.tag()));
+    }
+
     @Override
     public Map<String, Head> heads(Collection<String> spaces) throws SQLException {
         return read(session -> session.transaction("begin", same -> {
@@ -248,24 +259,20 @@ final class Sqlite implements Dialect {
     }
 
     @Override
-    public boolean snapshot(String space, Head head, byte[] data) throws SQLException {
+    public boolean snapshot(String space, Head head, byte[] data, String mark, byte @Nullable [] expected)
+            throws SQLException {
         boolean isSaved = transaction(session -> {
-            int found = session.update(
-                    "update crdt_space set snapshot_pos = ?3 where space = ?1 and generation = ?2 and ((pos = ?3 and tag = ?4)"
-                            + " or ?4 = (select tag from crdt_change where space = ?1 and pos = ?3))",
-                    space,
-                    head.generation(),
-                    head.position(),
-                    head.tag());
-            if (found == 1) {
-                session.update("delete from crdt_change where space = ? and pos <= ?", space, head.position());
-                session.update(
-                        "insert or replace into crdt_snapshot (space, pos, data) values (?, ?, ?)",
-                        space,
-                        head.position(),
-                        data);
+            if (!isInLog(session, space, head) || !Arrays.equals(Logs.mark(session, space, mark), expected)) {
+                return false;
             }
-            return found == 1;
+            session.update("update crdt_space set snapshot_pos = ? where space = ?", head.position(), space);
+            session.update("delete from crdt_change where space = ? and pos <= ?", space, head.position());
+            session.update(
+                    "insert or replace into crdt_snapshot (space, pos, data) values (?, ?, ?)",
+                    space,
+                    head.position(),
+                    data);
+            return true;
         });
         shrink();
         return isSaved;
@@ -273,15 +280,10 @@ final class Sqlite implements Dialect {
 
     @Override
     public boolean mark(
-            String space,
-            int generation,
-            String name,
-            byte @Nullable [] expected,
-            Map<String, byte @Nullable []> writes)
+            String space, Head head, String name, byte @Nullable [] expected, Map<String, byte @Nullable []> writes)
             throws SQLException {
         return transaction(session -> {
-            if (head(session, space).generation() != generation
-                    || !Arrays.equals(Logs.mark(session, space, name), expected)) {
+            if (!isInLog(session, space, head) || !Arrays.equals(Logs.mark(session, space, name), expected)) {
                 return false;
             }
             Logs.writeMarks(session, space, writes);
