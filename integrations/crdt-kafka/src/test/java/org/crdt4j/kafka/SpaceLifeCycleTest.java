@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.crdt4j.replica.ReplicaObjects;
@@ -121,6 +124,11 @@ final class SpaceLifeCycleTest extends LifeCycleContract {
                 thread.interrupt(); // ends the wait for the last changes
                 return closing.isDone();
             });
+            try {
+                closing.get();
+            } catch (ExecutionException | InterruptedException failure) {
+                assertInstanceOf(StoreException.class, failure.getCause());
+            }
         }
 
         @Override
