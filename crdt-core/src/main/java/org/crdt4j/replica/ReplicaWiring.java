@@ -278,6 +278,8 @@ final class ReplicaWiring {
             if (protocol != null && !protocol.hasListeners && protocol.synchronizer.isIdle()) {
                 protocol = null;
             }
+            state.visibility().trim();
+            state.objects().fingerprints().trim();
         });
     }
 

@@ -66,7 +66,7 @@ final class ReplicaSizeTest {
         writer.counter("visits").increment();
         writer.counter("visits").increment();
 
-        assertAtMost(7_000, () -> {
+        assertAtMost(6_600, () -> {
             Replica loaded = open(0);
             assertEquals(log.size(), loaded.receiveAll(log).size());
             loaded.onLocalEvent(event -> {});

@@ -51,14 +51,13 @@ public final class Expiry implements Upkeep {
     private final Journal journal;
     private final Clock time;
     private final long origin;
-    private final Leases leases;
-    private final NestedLeases nested;
-    private final Contact contact;
 
     /* The replica of a host gets its entries from a log and not from a peer, so it needs no ages. */
     private final boolean isHosted;
 
-    /* null until an object has leases */
+    /* null until an object has such leases */
+    private @Nullable Leases leases;
+    private @Nullable NestedLeases nested;
     private @Nullable LeaseAges ages;
 
     /* the longest prefix first */
@@ -66,6 +65,7 @@ public final class Expiry implements Upkeep {
 
     /* null if no object has a time to live */
     private final @Nullable Rescue rescue;
+    private final @Nullable Contact contact;
 
     private long skewMillis;
     private long pagesDueAt;
@@ -97,13 +97,12 @@ public final class Expiry implements Upkeep {
         this.journal = journal;
         this.time = time;
         origin = state.settings().monotonicNanos();
-        leases = new Leases(state.objects(), updates);
-        nested = new NestedLeases(state.objects(), identity, updates);
-        contact = new Contact(identity, state.received(), state.counters());
         if (timesToLive.isEmpty()) {
             rescue = null;
+            contact = null;
             lifetimes = List.of();
         } else {
+            contact = new Contact(identity, state.received(), state.counters());
             ExpiryLog log = new ExpiryLog(state.objects(), identity, updates, time, notesKeptMillis);
             OwnWrites own = new OwnWrites(state, updates);
             rescue = new Rescue(state, log, own, new Reviver(identity, own, updates, lookup, listeners, log));
@@ -133,7 +132,7 @@ public final class Expiry implements Upkeep {
     public void imported(Collection<ObjectEntry<?, ?, ?>> entries, VersionVector before) {
         entries.forEach(this::followLeases);
         resume(before, Long.MAX_VALUE);
-        leases.run(now(), Long.MAX_VALUE);
+        runLeases(now(), Long.MAX_VALUE);
         removeExpiredEntries();
     }
 
@@ -177,8 +176,28 @@ public final class Expiry implements Upkeep {
     }
 
     private void age(LeaseAging aging) {
-        leases.age(aging);
-        nested.age(aging, now());
+        if (leases != null) {
+            leases.age(aging);
+        }
+        if (nested != null) {
+            nested.age(aging, now());
+        }
+    }
+
+    private void runLeases(long now, long grace) {
+        if (leases != null) {
+            leases.run(now, grace);
+        }
+    }
+
+    private boolean runNestedLeases(long now, long grace, int most) {
+        return nested != null && nested.run(now, grace, most);
+    }
+
+    private long earliestEndOfALease(long now) {
+        return Math.min(
+                leases == null ? Long.MAX_VALUE : leases.earliest(now),
+                nested == null ? Long.MAX_VALUE : nested.earliest());
     }
 
     /** Returns the milliseconds, rounded up, before which nothing expires; {@link Long#MAX_VALUE} if nothing can expire. It makes no event. */
@@ -187,7 +206,7 @@ public final class Expiry implements Upkeep {
             return Long.MAX_VALUE;
         }
         long now = now();
-        long earliest = Math.min(leases.earliest(now), nested.earliest());
+        long earliest = earliestEndOfALease(now);
         for (Lifetime lifetime : lifetimes) {
             earliest = Math.min(earliest, lifetime.earliest());
         }
@@ -197,9 +216,9 @@ public final class Expiry implements Upkeep {
     /** Removes the expired entries, and the expired objects among some. Returns what {@link #millisUntilDue} would without the other objects. */
     public long expireOnly(Predicate<String> names) {
         long now = now();
-        leases.run(now, 0);
-        nested.run(now, 0, Integer.MAX_VALUE);
-        long earliest = Math.min(leases.earliest(now), nested.earliest());
+        runLeases(now, 0);
+        runNestedLeases(now, 0, Integer.MAX_VALUE);
+        long earliest = earliestEndOfALease(now);
         for (Lifetime lifetime : lifetimes) {
             earliest = Math.min(earliest, lifetime.runOnly(names, now));
         }
@@ -227,8 +246,14 @@ public final class Expiry implements Upkeep {
 
     private void followLeases(ObjectEntry<?, ?, ?> entry) {
         if (entry.crdt() instanceof ExpiringMap<?, ?>) {
+            if (leases == null) {
+                leases = new Leases(state.objects(), updates);
+            }
             leases.changed(entry.name());
         } else if (NestedLeases.areIn(entry)) {
+            if (nested == null) {
+                nested = new NestedLeases(state.objects(), identity, updates);
+            }
             nested.changed(entry.name(), now());
             changes++;
         } else {
@@ -304,15 +329,15 @@ public final class Expiry implements Upkeep {
         long now = now();
         long grace = grace();
         int most = PORTION + Math.max(0, changes);
-        leases.run(now, grace);
-        nested.run(now, grace, most);
-        if (!lifetimes.isEmpty()) {
+        runLeases(now, grace);
+        runNestedLeases(now, grace, most);
+        if (contact != null) {
             contact.check(now);
-        }
-        for (Lifetime lifetime : lifetimes) {
-            if (!keepsObjects && contact.allows(now, lifetime.nanos)) {
-                lifetime.run(now, grace, most);
-                lifetime.recordIfDue(now, grace);
+            for (Lifetime lifetime : lifetimes) {
+                if (!keepsObjects && contact.allows(now, lifetime.nanos)) {
+                    lifetime.run(now, grace, most);
+                    lifetime.recordIfDue(now, grace);
+                }
             }
         }
         changes = 0;
@@ -323,7 +348,7 @@ public final class Expiry implements Upkeep {
         if (takesPart()) {
             onTick();
         } else {
-            leases.run(now(), Long.MAX_VALUE);
+            runLeases(now(), Long.MAX_VALUE);
         }
     }
 
@@ -338,8 +363,8 @@ public final class Expiry implements Upkeep {
     /* There is no grace, since a receiver might give these entries a whole lease. */
     private void removeExpiredEntries() {
         if (takesPart()) {
-            leases.run(now(), 0);
-            nested.run(now(), 0, Integer.MAX_VALUE);
+            runLeases(now(), 0);
+            runNestedLeases(now(), 0, Integer.MAX_VALUE);
         }
     }
 
@@ -353,8 +378,8 @@ public final class Expiry implements Upkeep {
         isDriven = true;
         keepNotes();
         long now = now();
-        leases.run(now, 0);
-        boolean isLeft = nested.run(now, 0, PORTION);
+        runLeases(now, 0);
+        boolean isLeft = runNestedLeases(now, 0, PORTION);
         for (Lifetime lifetime : lifetimes) {
             if (lifetime.run(now, 0, PORTION)) {
                 isLeft = true;

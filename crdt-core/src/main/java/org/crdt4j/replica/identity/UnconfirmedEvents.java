@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.identity;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class UnconfirmedEvents {
     private final Journal journal;
 
     /* by the first event of each opening, the objects that it has changed */
-    private final NavigableMap<Long, Map<ObjectEntry<?, ?, ?>, Before>> changed = new TreeMap<>();
+    private NavigableMap<Long, Map<ObjectEntry<?, ?, ?>, Before>> changed = Collections.emptyNavigableMap();
 
     private BooleanSupplier isPushing = () -> false;
     private long firstOfThisOpening;
@@ -127,6 +128,9 @@ public final class UnconfirmedEvents {
     }
 
     private void open(long first) {
+        if (changed.isEmpty()) {
+            changed = new TreeMap<>();
+        }
         changed.put(first, new HashMap<>());
         if (changed.size() > Openings.MAX_KEPT) {
             drop(changed.firstKey());
@@ -174,7 +178,9 @@ public final class UnconfirmedEvents {
 
     /* forgets the openings that begin at or before an event */
     private void drop(long event) {
-        changed.headMap(event, true).clear();
+        if (isOpen()) {
+            changed.headMap(event, true).clear();
+        }
         if (changed.isEmpty()) {
             objects = 0;
             dots = 0;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.message.Fingerprint;
 
 /** The fingerprints by which replicas compare their objects. Guarded by the replica's lock. */
@@ -12,7 +13,7 @@ public final class Fingerprints {
     private final ReplicaSettings settings;
     private final ObjectStore objects;
     private final EmptyObjects empty;
-    private final List<ObjectEntry<?, ?, ?>> changed = new ArrayList<>(0);
+    private List<ObjectEntry<?, ?, ?>> changed = Collections.emptyList();
     private Fingerprint visible = Fingerprint.ZERO;
     private int forgotten;
 
@@ -25,6 +26,7 @@ public final class Fingerprints {
     /** Must be called after every change of an object. */
     void changed(ObjectEntry<?, ?, ?> entry) {
         if (entry.markChanged()) {
+            changed = OnDemand.list(changed);
             changed.add(entry);
         }
     }
@@ -54,6 +56,13 @@ public final class Fingerprints {
             }
         }
         changed.clear();
+    }
+
+    /** Frees the room that the list of changed objects has needed. */
+    public void trim() {
+        if (changed.isEmpty()) {
+            changed = Collections.emptyList();
+        }
     }
 
     /** Returns the fingerprint of all visible content: equal at equal versions, regardless of compaction and dropped objects. */

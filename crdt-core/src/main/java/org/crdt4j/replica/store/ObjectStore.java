@@ -68,7 +68,7 @@ public final class ObjectStore {
     private @Nullable Set<String> changedRivals;
 
     private Consumer<ObjectEntry<?, ?, ?>> observing = entry -> {};
-    private Consumer<ObjectEntry<?, ?, ?>> followers = entry -> {};
+    private @Nullable Consumer<ObjectEntry<?, ?, ?>> followers;
     private Consumer<ObjectEntry<?, ?, ?>> beforeJoin = entry -> {};
     private List<Consumer<String>> watchers = List.of();
 
@@ -85,7 +85,7 @@ public final class ObjectStore {
 
     /** Adds an action that receives each object after a change. It runs within that change, so it should only take a note. */
     public void onChange(Consumer<ObjectEntry<?, ?, ?>> action) {
-        followers = followers.andThen(action);
+        followers = followers == null ? action : followers.andThen(action);
     }
 
     /** Sets the action that receives each object before the content of a peer is joined into it. It should only take a note. */
@@ -352,7 +352,9 @@ public final class ObjectStore {
         fingerprints.changed(entry);
         empty.changed(entry);
         noteIfRival(entry.name());
-        followers.accept(entry);
+        if (followers != null) {
+            followers.accept(entry);
+        }
         if (entry.isInternal) {
             internalChanges++;
         }

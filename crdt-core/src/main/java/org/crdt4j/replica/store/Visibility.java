@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ public final class Visibility {
 
     private final SyncRules rules;
     private final ObjectStore objects;
-    private final List<ObjectEntry<?, ?, ?>> closed = new ArrayList<>(0);
+    private List<ObjectEntry<?, ?, ?>> closed = Collections.emptyList();
     private volatile Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> copies = Collections.emptyMap();
     private Consumer<ObjectEntry<?, ?, ?>> beforeChange = entry -> {};
     private @Nullable Consumer<ObjectEntry<?, ?, ?>> watcher;
@@ -52,6 +51,7 @@ public final class Visibility {
             watcher.accept(entry);
         }
         if (rules.waitForTheWhole() && !entry.isClosed() && entry.close()) {
+            closed = OnDemand.list(closed);
             closed.add(entry);
             if (rules.unpublishesBeforeChange()) {
                 entry.unpublish();
@@ -81,5 +81,12 @@ public final class Visibility {
         }
         closed.forEach(ObjectLock::leave);
         closed.clear();
+    }
+
+    /** Frees the room that the list of closed objects has needed. */
+    public void trim() {
+        if (closed.isEmpty()) {
+            closed = Collections.emptyList();
+        }
     }
 }
