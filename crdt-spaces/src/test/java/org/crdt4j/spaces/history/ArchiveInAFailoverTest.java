@@ -96,7 +96,8 @@ final class ArchiveInAFailoverTest {
     /* The letter is part of the tag, so the tags of two stores are equal as far as their logs are. */
     private static void append(Store store, String letters, int bytes) throws FencedException {
         Store.Lease lease = store.lease(Duration.ofDays(1));
-        for (char letter : letters.toCharArray()) {
+        for (int index = 0; index < letters.length(); index++) {
+            char letter = letters.charAt(index);
             Store.Change change =
                     new Store.Change("ann", String.valueOf(letter).repeat(bytes).getBytes(UTF_8));
             lease.append(List.of(new Store.Append(SPACE, 0, List.of(change))), letter);
