@@ -190,6 +190,7 @@ final class ReportsTest {
         other.spaces().close();
 
         until(() -> items(ann.space("list")).contains("eggs"));
+        ann.space("list").refresh(); // waits for the end of that read, which sets the status after the content
         assertTrue(ann.status("list").hasUnsent() || items(server.space("list")).contains("eggs"));
         until(() -> items(server.space("list")).size() == 2);
         until(() -> items(server.space("never opened here")).size() == 1);
