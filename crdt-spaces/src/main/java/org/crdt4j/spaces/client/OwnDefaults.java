@@ -83,6 +83,14 @@ final class OwnDefaults {
      * server. Returns why some of the answer was not applied, or null.
      */
     static @Nullable String receive(Track track, LoadedSpace loaded, List<byte[]> answer, VersionVector server) {
+        return ReplicaHost.of(loaded.replica())
+                .atomically(() -> Optional.ofNullable(receiveUnderLock(track, loaded, answer, server)))
+                .orElse(null);
+    }
+
+    /* Initial content that the application added between the search for such content and the answer would not be withdrawn. */
+    private static @Nullable String receiveUnderLock(
+            Track track, LoadedSpace loaded, List<byte[]> answer, VersionVector server) {
         Client client = track.client;
         InitialContent initial = ReplicaHost.of(loaded.replica()).initial();
         List<byte[]> doubtful =
@@ -91,26 +99,18 @@ final class OwnDefaults {
             return DeviceSpace.of(loaded).receive(answer);
         }
         AtomicReference<@Nullable String> problem = new AtomicReference<>();
-        return ReplicaHost.of(loaded.replica())
-                .atomically(() -> {
-                    List<byte[]> late = initial.tooLate(
-                            answer,
-                            server,
-                            doubtful,
-                            origin -> client.device.key().owns(loaded.name(), origin));
-                    List<byte[]> arriving = new ArrayList<>(
-                            late.stream().map(initial::withdrawalOf).toList());
-                    arriving.addAll(answer);
-                    Runnable reception =
-                            () -> problem.set(DeviceSpace.of(loaded).receive(arriving));
-                    if (late.isEmpty()) {
-                        reception.run();
-                    } else if (!stepFor(track, loaded, late).take(arriving, server, reception)) {
-                        problem.set(receiveBesideState(track, loaded, late, arriving));
-                    }
-                    return Optional.ofNullable(problem.get());
-                })
-                .orElse(null);
+        List<byte[]> late = initial.tooLate(
+                answer, server, doubtful, origin -> client.device.key().owns(loaded.name(), origin));
+        List<byte[]> arriving =
+                new ArrayList<>(late.stream().map(initial::withdrawalOf).toList());
+        arriving.addAll(answer);
+        Runnable reception = () -> problem.set(DeviceSpace.of(loaded).receive(arriving));
+        if (late.isEmpty()) {
+            reception.run();
+        } else if (!stepFor(track, loaded, late).take(arriving, server, reception)) {
+            problem.set(receiveBesideState(track, loaded, late, arriving));
+        }
+        return problem.get();
     }
 
     private static ReissueStep stepFor(Track track, LoadedSpace loaded, List<byte[]> late) {

@@ -19,6 +19,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.host.OwnChanges;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.protocol.Input;
@@ -472,17 +473,29 @@ final class SetAsideStore {
             if (work.generation() >= 0 && work.generation() != generation) {
                 SyncReason reason = work.generation() < generation ? Reasons.DELETED : Reasons.RESTORED;
                 giveUp(work, reason);
-            } else if (OwnDefaults.hasRival(loaded, track.cursor.signed().version(), Entries.unpack(changes))) {
+            } else if (!putBackUnlessRival(track, loaded, work, Entries.unpack(changes), returned)) {
                 giveUp(work, OwnDefaults.RIVAL);
-            } else if (loaded.replica().version().covers(work.base())) {
-                OwnDefaults.claimAgain(client, loaded, Entries.unpack(changes));
-                track.edited(); // first, so that the status is never STORED while the space shows the changes
-                if (DeviceSpace.of(loaded).putBack(Entries.unpack(changes))) {
-                    returned.add(work);
-                }
             }
         }
         return returned;
+    }
+
+    /* Returns false if the space has other initial content. The lock keeps the application from adding some after that check. */
+    private boolean putBackUnlessRival(
+            Track track, LoadedSpace loaded, Work work, List<byte[]> changes, List<Work> returned) {
+        return ReplicaHost.of(loaded.replica()).atomically(() -> {
+            if (OwnDefaults.hasRival(loaded, track.cursor.signed().version(), changes)) {
+                return false;
+            }
+            if (loaded.replica().version().covers(work.base())) {
+                OwnDefaults.claimAgain(client, loaded, changes);
+                track.edited(); // first, so that the status is never STORED while the space shows the changes
+                if (DeviceSpace.of(loaded).putBack(changes)) {
+                    returned.add(work);
+                }
+            }
+            return true;
+        });
     }
 
     /** Returns what is needed beside the changes of some work to read them; null if the application can no longer read that work. */

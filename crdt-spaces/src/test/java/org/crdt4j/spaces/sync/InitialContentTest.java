@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
@@ -320,6 +323,37 @@ final class InitialContentTest {
         List<Store.Mark> claims = database.marks("s", "initial/", "", 10);
         assertEquals(1, claims.size());
         assertFalse(new String(claims.get(0).value(), StandardCharsets.ISO_8859_1).contains("private"));
+    }
+
+    @Test
+    void contentThatIsAddedWhileAnAnswerArrivesLeavesOneCopy() throws Exception {
+        server.space("s").initialize(tx -> tx.list("list").add("first"));
+        Store file = new MemoryStore();
+        AtomicReference<Runnable> atNextClaim = new AtomicReference<>(() -> {});
+        Store watched = (Store) Proxy.newProxyInstance(
+                Store.class.getClassLoader(), new Class<?>[] {Store.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("mark")
+                            && arguments[1].toString().startsWith("initial/")) {
+                        atNextClaim.getAndSet(() -> {}).run();
+                    }
+                    return method.invoke(file, arguments);
+                });
+        Device bob = offline("bob", watched);
+        bob.space("s").initialize(tx -> tx.text("text").append("The answer reads the claim of this text."));
+        FutureTask<Boolean> adding = new FutureTask<>(
+                () -> bob.space("s").initialize(tx -> tx.list("list").add("second")), true);
+        atNextClaim.set(() -> {
+            Thread application = new Thread(adding);
+            application.start();
+            until(() -> application.getState() != Thread.State.RUNNABLE); // it has ended, or waits for the answer
+        });
+
+        bob.goOnline();
+        until(adding::isDone);
+        adding.get();
+
+        assertEquals(List.of("first"), bob.synced("s").list("list").snapshot());
+        assertEquals(List.of("first"), server.space("s").list("list").snapshot());
     }
 
     @Test
