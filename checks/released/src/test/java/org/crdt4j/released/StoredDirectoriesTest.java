@@ -74,11 +74,18 @@ final class StoredDirectoriesTest {
                 "0.7.0-killed",
                 "0.7.0-torn",
                 "0.7.0-pieces",
+                "0.8.0-clean",
+                "0.8.0-crashed",
+                "0.8.0-generations",
+                "0.8.0-killed",
+                "0.8.0-torn",
+                "0.8.0-pieces",
                 "0.3.0-compacted",
                 "0.4.0-compacted",
                 "0.5.0-compacted",
                 "0.6.0-compacted",
-                "0.7.0-compacted"
+                "0.7.0-compacted",
+                "0.8.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);

@@ -31,6 +31,8 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
             ReleasedVersion.V0_6_0,
             Instant.parse("2020-12-31T00:00:00Z"),
             ReleasedVersion.V0_7_0,
+            Instant.parse("2021-01-01T00:00:00Z"),
+            ReleasedVersion.V0_8_0,
             Instant.parse("2021-01-01T00:00:00Z"));
 
     @Test

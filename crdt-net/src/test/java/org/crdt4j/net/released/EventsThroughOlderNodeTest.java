@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** A released node lacks the classes for late events. It stores their objects, and passes them between nodes that never meet. */
+/** A released node needs no classes for late events, which 0.7.0 lacks. It stores their objects, and passes them between nodes that never meet. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 final class EventsThroughOlderNodeTest {
