@@ -65,7 +65,7 @@ public final class Dissemination {
      * Starts without peers.
      *
      * @param self the own identity
-     * @param wake called with each peer whose outbox is no longer empty
+     * @param wake called with each peer whose outbox has something that is to be written now
      * @param send sends a message to a peer ahead of its outbox; returns false if it cannot
      * @param roundTrip the round-trip time to a peer; 0 if unknown
      */
@@ -182,6 +182,7 @@ public final class Dissemination {
                 // Peers that have other announcements get this one too: it is one more source if the others disconnect.
                 say(entry.getKey(), new LinkMessage.Have(List.of(id)));
             } else if (!reached.contains(entry.getKey())) {
+                peer.outbox.gathering().pushed(now);
                 push(entry.getKey(), peer, body);
             }
         }
@@ -196,7 +197,9 @@ public final class Dissemination {
         if (!peer.outbox.push(body)) {
             collapses++;
         }
-        if (isFirst) {
+        Gathering gathering = peer.outbox.gathering();
+        if (gathering.holdsPushes() ? peer.outbox.isFilling() : isFirst) {
+            gathering.endPause();
             wake.accept(to);
         }
     }
@@ -373,6 +376,9 @@ public final class Dissemination {
         byte[] body = recent.body(id);
         if (body != null) {
             push(from, peer, body);
+            if (peer.outbox.gathering().holdsPushes()) { // the peer is waiting for this one
+                wake.accept(from);
+            }
         } else {
             // No longer kept: the peer gets it by comparing.
             peer.outbox.digest();

@@ -60,6 +60,7 @@ public final class Outbox {
     private static final int PUSHES_IN_A_ROW = 64;
 
     private final Capacity capacity;
+    private final Gathering gathering = new Gathering();
     private final Deque<byte[]> pushes = new ArrayDeque<>();
     private final Deque<Iterator<byte[]>> answers = new ArrayDeque<>();
     private int pushBytes;
@@ -107,6 +108,20 @@ public final class Outbox {
      */
     public boolean hasPushes() {
         return !pushes.isEmpty();
+    }
+
+    /** Returns whether the pushes have used a quarter of their room, so that holding back more could make the outbox drop them. */
+    boolean isFilling() {
+        return collapsed || pushes.size() >= capacity.pushes() / 4 || pushBytes >= capacity.bytes() / 4;
+    }
+
+    /**
+     * Returns what decides when the writer of this outbox pauses.
+     *
+     * @return the same object each time
+     */
+    public Gathering gathering() {
+        return gathering;
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.net.compat.OlderNodes;
+import org.crdt4j.net.dissemination.Gathering;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkCapability;
@@ -23,24 +24,17 @@ import org.crdt4j.net.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what the engine has for one link, on a thread of its own. A single message is written at once. While pushes come faster than they
- * are written, the thread pauses after each write and is not woken, so that many pushes share one system call and one frame.
+ * Writes what the engine has for one link, on a thread of its own. A single message is written at once. During a steady stream of pushes the
+ * thread pauses after each write, for as long as {@link Gathering} says.
  */
 final class LinkWriter {
-    /** So many pushes are a burst, unless the writer has rested between them for {@link #GAP_NANOS}. */
-    private static final int BURST = 4;
-
-    /** Shorter than a round trip, so that a change that answers a peer's change is not delayed. */
-    private static final long GAP_NANOS = 25_000;
-
-    private static final long PAUSE_NANOS = 200_000;
-
     private final Driver driver;
     private final Transport.Connection connection;
     private final Link link;
     private final FrameBuffer frames;
     private final List<Outgoing> batch = new ArrayList<>();
-    private int pushes;
+    /* when the present pause ends; Long.MAX_VALUE if there is none */
+    private long nextPoll = Long.MAX_VALUE;
     /* whether the greeting has been taken from the engine */
     private boolean greeted;
     private boolean announced;
@@ -59,28 +53,17 @@ final class LinkWriter {
     /** Writes until the engine ends the writing or the writer is stopped. */
     void run() throws IOException {
         thread = Thread.currentThread();
-        boolean inBurst = false;
         while (!finished && !stopped) {
-            awake = inBurst;
+            awake = false;
             writeWaiting();
-            if (pushes >= BURST) {
-                inBurst = true;
-                awake = true;
-                pushes = 0;
-                LockSupport.parkNanos(this, PAUSE_NANOS);
-            } else if (inBurst) {
-                // Calls of wake() were ignored, so the engine must be polled once more.
-                inBurst = false;
-            } else {
-                rest();
-            }
+            rest();
         }
     }
 
     private void writeWaiting() throws IOException {
         boolean more = true;
         while (more && !finished && !stopped) {
-            more = driver.stepFor((engine, now) -> poll(engine));
+            more = driver.stepFor(this::poll);
             if (greeted && !announced) {
                 announce();
             }
@@ -96,7 +79,7 @@ final class LinkWriter {
      * Takes as many pushes as fit into the buffer. Any other item ends the batch, since the engine has to know its outcome first. Returns
      * whether more may be waiting.
      */
-    private boolean poll(Engine engine) {
+    private boolean poll(Engine engine, long now) {
         greeted |= link.established && link.control.isEmpty() && !link.isEnding();
         int bytes = 0;
         for (Outgoing next = engine.poll(link); next != null; next = engine.poll(link)) {
@@ -109,6 +92,7 @@ final class LinkWriter {
                 return true;
             }
         }
+        nextPoll = link.outbox.gathering().nextPoll(now);
         return false;
     }
 
@@ -132,13 +116,17 @@ final class LinkWriter {
     }
 
     private void rest() {
-        long since = driver.now();
         // The permit of park alone is not enough, because waiting for a lock may consume it.
         while (!awake && !finished && !stopped) {
-            LockSupport.park(this);
-        }
-        if (driver.now() - since >= GAP_NANOS) {
-            pushes = 0;
+            if (nextPoll == Long.MAX_VALUE) {
+                LockSupport.park(this);
+                continue;
+            }
+            long left = nextPoll - driver.now();
+            if (left <= 0) {
+                return;
+            }
+            LockSupport.parkNanos(this, left);
         }
     }
 
@@ -224,9 +212,6 @@ final class LinkWriter {
             return;
         }
         driver.counters().sent(kind);
-        if (kind == Data.Kind.PUSH) {
-            pushes++;
-        }
         if (body.length > FrameBuffer.SHORT_BODY && !link.capabilities.contains(LinkCapability.RECEIPTS)) {
             frames.addInShortFrames(kind, body);
         } else if (kind == Data.Kind.PUSH && link.capabilities.contains(LinkCapability.PACKED_PUSHES)) {

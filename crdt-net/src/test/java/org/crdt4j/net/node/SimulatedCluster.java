@@ -344,7 +344,7 @@ final class SimulatedCluster<P extends Participant> {
             if (!lost) {
                 arriving.forEach(each -> arrive(from, to, each));
             }
-            from.node.pump(from);
+            from.node.hasRoom(from);
         });
         if (mayRepeat && chance(faults.duplication())) {
             schedule(now + 5 * delay(from.node, to.node), () -> arrive(from, to, sent));
@@ -361,7 +361,7 @@ final class SimulatedCluster<P extends Participant> {
             schedule(to.lastArrival, () -> {
                 from.underWay -= piece.length;
                 arrive(from, to, piece);
-                from.node.pump(from);
+                from.node.hasRoom(from);
             });
         }
     }

@@ -32,6 +32,9 @@ final class SimulatedEnd<P extends Participant> {
     /** The bytes sent from here that have not arrived yet. */
     long underWay;
 
+    /** When the present pause of the writer ends; {@link Long#MAX_VALUE} if there is none. */
+    long nextPoll = Long.MAX_VALUE;
+
     boolean closed;
 
     /** Whether the next message stands for the capabilities of a peer that was not stopping. */

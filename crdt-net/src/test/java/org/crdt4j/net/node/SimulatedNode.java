@@ -224,11 +224,14 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         if (end == null) {
             return;
         }
+        long planned = end.nextPoll;
+        end.nextPoll = Long.MAX_VALUE;
         try {
             while (up && !end.closed && end.underWay < cluster.buffer(end)) {
                 boolean collapsed = end.link.outbox.isCollapsed();
                 Outgoing next = engine.poll(end.link);
                 if (next == null) {
+                    rest(end, planned);
                     return;
                 }
                 Outgoing sent = cluster.broken == null ? next : cluster.broken.sent(replica.id(), next, collapsed);
@@ -238,6 +241,25 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             }
         } catch (PowerFailure failure) {
             crash();
+        }
+    }
+
+    private void rest(SimulatedEnd<P> end, long planned) {
+        long nextPoll = end.link.outbox.gathering().nextPoll(cluster.now);
+        end.nextPoll = nextPoll;
+        if (nextPoll != Long.MAX_VALUE && nextPoll != planned) {
+            cluster.schedule(nextPoll, () -> {
+                if (end.nextPoll == nextPoll) {
+                    pump(end);
+                }
+            });
+        }
+    }
+
+    /** Lets a writer go on that has waited for room in the connection. That does not end a pause. */
+    void hasRoom(SimulatedEnd<P> end) {
+        if (end.nextPoll == Long.MAX_VALUE) {
+            pump(end);
         }
     }
 
