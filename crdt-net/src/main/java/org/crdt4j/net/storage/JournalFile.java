@@ -5,7 +5,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Condition;
@@ -146,13 +145,29 @@ final class JournalFile implements Closeable {
             try {
                 while (written < wanted) {
                     checkUsable();
-                    write(Objects.requireNonNull(pending.poll()));
+                    write(takePending());
                 }
             } finally {
                 writing.unlock();
             }
         }
         checkUsable();
+    }
+
+    /* Takes the next record. Short ones share a system call with those that follow, since a node appends many pushes of a peer before it
+     * writes. No record leaves the queue before the buffer is allocated, so a lack of memory loses none. */
+    private ByteBuffer takePending() {
+        int room = (int) Math.min(end - written, LARGE_BYTES - 1);
+        if (pending.element().remaining() >= room) {
+            return pending.remove();
+        }
+        ByteBuffer records = ByteBuffer.allocate(room);
+        ByteBuffer next = pending.peek();
+        while (next != null && next.remaining() <= records.remaining()) {
+            records.put(pending.remove());
+            next = pending.peek();
+        }
+        return records.flip();
     }
 
     private void write(ByteBuffer bytes) throws IOException {
