@@ -33,6 +33,12 @@ final class Overwrite<K, V> extends OneWrite<K, V> {
     }
 
     @Override
+    public @Nullable Dot supersededDot() {
+        boolean isOwn = super.covers(replacedOrigin, replacedCounter);
+        return isOwn ? null : new Dot(replacedOrigin, replacedCounter);
+    }
+
+    @Override
     public CausalContext context() {
         return CausalContext.of(replacedOrigin, replacedCounter, origin(), counter());
     }

@@ -32,6 +32,12 @@ public interface SmallCover extends DotCover {
         return null;
     }
 
+    /** Returns the dot that a single write supersedes, and otherwise null. An optional shortcut. */
+    @InternalApi
+    default @Nullable Dot supersededDot() {
+        return null;
+    }
+
     /** Two dots of one replica. The earlier one has the lower counter. */
     @InternalApi
     record TwoDots(ReplicaId origin, long earlier, long later) {}

@@ -95,6 +95,27 @@ class LaggingPeerTest {
     }
 
     @Test
+    void valuesThatPutsHaveReplaced_areRemovedByARow() {
+        Replica writer = replicas.get(0);
+        Replica peer = replicas.get(1);
+        for (int key = 0; key < 4 * MISSED; key++) {
+            replicas.get(key % 2).<Integer, String>map("stock").put(key, "old");
+        }
+        bring(peer, writer);
+        bring(writer, peer); // the writer logs its removals from here on
+        for (int key = 0; key < MISSED; key++) {
+            writer.<Integer, String>map("stock").put(key, "new");
+        }
+        writer.messagesSince(peer.version()).forEachRemaining(peer::receive);
+        writer.onPush(peer::receive);
+        for (int key = 0; key < MISSED; key++) {
+            writer.<Integer, String>map("stock").remove(key);
+        }
+        assertEquals(3 * MISSED, peer.map("stock").snapshot().size());
+        assertEquals(writer.map("stock").snapshot(), peer.map("stock").snapshot());
+    }
+
+    @Test
     void logThatIsFull_isOfNoUseForThoseWhoAreFurtherBehind() {
         ReplicaId maker = ReplicaId.of(7);
         var nothing = VersionVector.empty();

@@ -3,11 +3,13 @@ package org.crdt4j.replica.store;
 
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.SmallCover;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
@@ -118,8 +120,16 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     public void noteRemovals(Causal<S> delta, ReplicaId maker, long event) {
-        if (removals != null) {
-            removals.add(maker, event, delta.context().minus(CausalContext.of(delta.store())));
+        if (removals == null) {
+            return;
+        }
+        S store = delta.store();
+        SmallCover small = store.smallCover();
+        Dot superseded = small == null ? null : small.supersededDot();
+        if (superseded != null && delta.isAboutItsStore()) { // the usual put, which then needs no contexts
+            removals.add(maker, event, superseded);
+        } else {
+            removals.add(maker, event, delta.context().minus(CausalContext.of(store)));
         }
     }
 

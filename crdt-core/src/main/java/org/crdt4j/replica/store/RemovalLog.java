@@ -3,6 +3,7 @@ package org.crdt4j.replica.store;
 
 import java.util.Arrays;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -49,6 +50,11 @@ public final class RemovalLog {
     /** Adds the dots that an event has removed. */
     public void add(ReplicaId maker, long event, CausalContext removed) {
         removed.forEachInterval((origin, low, high) -> add(maker, event, origin, low, high));
+    }
+
+    /** Adds the only dot that an event has removed. */
+    void add(ReplicaId maker, long event, Dot removed) {
+        add(maker, event, removed.replica(), removed.counter(), removed.counter());
     }
 
     private void add(ReplicaId maker, long event, ReplicaId origin, long low, long high) {
