@@ -153,7 +153,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      *
      * @return the value; empty if the object is. Of {@linkplain #typeConflicts two types} under the name, all replicas show the same
      * @throws org.crdt4j.error.IncompatibleTypeException if the object is {@linkplain #unreadable unreadable} here, unless it is a
-     *     {@linkplain #stageRegister stage register} whose stages are not declared yet
+     *     {@linkplain #stageRegister stage register} that has got only one stage, and whose stages are not declared yet
      */
     public Optional<Object> plainValue(String object) {
         return objects.plainValue(object);

@@ -252,7 +252,7 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a register that moves through stages and never back. A replica can read such registers once it has a handle of that kind, or
      * if {@link StageRegister#of} was passed to {@link ReplicaBuilder#type}. Until then, {@code names} lists them, but listeners do not hear
-     * of them. The order of the stages is unknown too, so {@code plainValue} returns a sorted list if it has several that it cannot join.
+     * of them. The order of the stages is unknown too, so {@code plainValue} throws if this replica has got several for one register.
      *
      * @param object its name
      * @param kind the name of the kind, for instance {@code payment}; the same at all replicas

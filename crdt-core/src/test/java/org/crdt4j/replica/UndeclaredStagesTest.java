@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
@@ -65,9 +66,27 @@ final class UndeclaredStagesTest {
         writer.onPush(peer::receive);
         order(writer).advance("paid");
         order(writer).advance("cancelled");
-        assertListed(peer, List.of("cancelled", "paid"));
+        assertListedWithoutAValue(peer, "[cancelled, paid]");
         order(peer);
         assertListed(peer, "disputed");
+    }
+
+    @Test
+    void pastStageOfOneWriter_isNotShownAfterARestart() {
+        order(writer).advance("paid");
+        order(writer).advance("disputed");
+        writer.close();
+        Replica restarted = Replica.builder("eu").storage(storage).open();
+        assertListedWithoutAValue(restarted, "[disputed, paid]");
+        order(restarted);
+        assertListed(restarted, "disputed");
+    }
+
+    private static void assertListedWithoutAValue(Replica replica, String stages) {
+        assertEquals(Set.of("order/1"), replica.names());
+        String message = assertThrows(IncompatibleTypeException.class, () -> replica.plainValue("order/1"))
+                .getMessage();
+        assertTrue(message.contains(stages) && message.contains("call stageRegister first"), message);
     }
 
     @Test

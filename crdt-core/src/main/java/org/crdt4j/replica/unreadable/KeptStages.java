@@ -4,6 +4,8 @@ package org.crdt4j.replica.unreadable;
 import java.util.List;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.replica.store.ObjectNames;
 
 /**
  * Reads a stage register whose stages the application has not declared yet. Its messages have the names of stages, but not their order, so
@@ -17,13 +19,18 @@ final class KeptStages {
         return typeName.equals("stage-register") || typeName.startsWith("stage-register(");
     }
 
-    /** Returns the stage if the messages name only one, and otherwise the sorted list of their stages. */
-    static Object valueOf(KeptMessages messages, Codec codec) {
+    /** Returns the stage if the messages name only one. It throws otherwise, since their stages may be past ones. */
+    static String stageOf(String object, KeptMessages messages, Codec codec) {
         List<String> stages = messages.contents().stream()
                 .map(content -> codec.decode(WireFormat.value(), content).toString())
                 .distinct()
                 .sorted()
                 .toList();
-        return stages.size() == 1 ? stages.get(0) : stages;
+        if (stages.size() != 1) {
+            throw new IncompatibleTypeException(
+                    ObjectNames.quoted(object) + " has advanced to the stages " + stages
+                            + ", whose order is not declared here: call stageRegister first, or pass StageRegister.of to ReplicaBuilder.type");
+        }
+        return stages.get(0);
     }
 }

@@ -97,15 +97,15 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     }
 
     /**
-     * Returns what can be said of the value of a register that {@linkplain #lacksOnlyStages lacks only its stages}.
+     * Returns the stage of a register that {@linkplain #lacksOnlyStages lacks only its stages}.
      *
-     * @throws IncompatibleTypeException for any other object
+     * @throws IncompatibleTypeException for any other object, and if the register has got several stages
      */
     public Object keptValue(Codec codec) {
         if (!lacksOnlyStages()) {
             throw refusal();
         }
-        return KeptStages.valueOf(messages, codec);
+        return KeptStages.stageOf(name(), messages, codec);
     }
 
     @Override
