@@ -16,6 +16,7 @@ import org.springframework.core.env.Environment;
 /**
  * The times to live by prefix, and the warnings about their settings. An environment variable cannot spell {@code cart/}, so its key
  * {@code cart} may be meant to override that prefix, or be a prefix of its own. Both get the longer time, since a deletion is final.
+ * An empty variable affects only its own key, because templates of deployments leave unused variables empty.
  */
 final class TimesToLive {
 
@@ -36,7 +37,7 @@ final class TimesToLive {
         written = WrittenKeys.of(environment, PROPERTY, Duration.class, bound);
         times = new LinkedHashMap<>(written);
         for (Setting one : settings) {
-            settings.stream().filter(other -> canMean(one, other)).forEach(other -> takeLonger(one, other));
+            settings.stream().filter(other -> canMean(one, other)).forEach(other -> reconcile(one, other));
         }
         times.values().removeIf(FOREVER::equals);
         settings.forEach(this::check);
@@ -67,6 +68,19 @@ final class TimesToLive {
                 .anyMatch(setting -> !setting.isVariable() && setting.key().equals(prefix));
     }
 
+    private void reconcile(Setting one, Setting other) {
+        Setting first = firstOf(one.key());
+        if (!first.isVariable() || !timeOf(one.key()).equals(FOREVER)) {
+            takeLonger(one, other);
+        } else if (written.containsKey(other.key())) {
+            warn(
+                    first,
+                    "is empty, and has no effect on " + other.name()
+                            + ", whose objects expire; to keep them, leave that"
+                            + " property empty in a file or in SPRING_APPLICATION_JSON");
+        }
+    }
+
     private void takeLonger(Setting one, Setting other) {
         int order = timeOf(one.key()).compareTo(timeOf(other.key()));
         if (order == 0) {
@@ -88,11 +102,14 @@ final class TimesToLive {
         if (bound != null) {
             return bound;
         }
-        Setting first = settings.stream()
+        return Objects.requireNonNullElse(firstOf(prefix).valueIn(environment, Duration.class), FOREVER);
+    }
+
+    private Setting firstOf(String prefix) {
+        return settings.stream()
                 .filter(setting -> setting.key().equals(prefix))
                 .findFirst()
                 .orElseThrow();
-        return Objects.requireNonNullElse(first.valueIn(environment, Duration.class), FOREVER);
     }
 
     private void check(Setting setting) {

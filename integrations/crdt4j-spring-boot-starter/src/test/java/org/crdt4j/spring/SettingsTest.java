@@ -135,7 +135,6 @@ final class SettingsTest {
                     both,
                     "slash");
             assertDays(environment(Map.of("CRDT4J_TIME_TO_LIVE_CART", "30d"), file), Map.of("cart/", 30), both);
-            assertDays(environment(Map.of("CRDT4J_TIMETOLIVE_CART", ""), file), Map.of(), both);
         }
         Map<String, Object> file = Map.of("crdt4j.time-to-live.my/cart/", "2d");
         assertDays(environment(Map.of("CRDT4J_TIMETOLIVE_MY_CART", "30d"), file), Map.of("my/cart/", 30), both);
@@ -144,6 +143,24 @@ final class SettingsTest {
                     environment(Map.of("crdt4j.time-to-live." + key, "30d"), file),
                     Map.of(key, 30, "my/cart/", 30),
                     both);
+        }
+    }
+
+    @Test
+    void emptyVariable_affectsOnlyItsOwnKey() {
+        String ignored = "is empty, and has no effect on";
+        for (String variable : List.of("CRDT4J_TIMETOLIVE_CART", "CRDT4J_TIME_TO_LIVE_CART")) {
+            Map<String, Object> empty = Map.of(variable, "");
+            assertDays(environment(empty, Map.of("crdt4j.time-to-live.cart", "9d")), Map.of());
+            for (String key : List.of(".cart/", "[cart/]", ".[cart/]")) {
+                assertDays(
+                        environment(empty, Map.of("crdt4j.time-to-live" + key, "30d")), Map.of("cart/", 30), ignored);
+                assertDays(environment(empty, Map.of("crdt4j.time-to-live" + key, "")), Map.of());
+            }
+            assertDays(
+                    environment(empty, Map.of("crdt4j.time-to-live.cart", "9d", "crdt4j.time-to-live.cart/", "30d")),
+                    Map.of("cart/", 30),
+                    ignored);
         }
     }
 
