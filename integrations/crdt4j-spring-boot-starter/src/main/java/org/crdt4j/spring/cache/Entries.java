@@ -24,11 +24,16 @@ final class Entries {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.spring");
 
-    /** A value, the time before it was computed, and the start of its time to live, which includes the wait for a commit. */
-    record Entry(@Nullable Object get, int group, long since, long bornNanos) implements Cache.ValueWrapper {
+    /**
+     * A value, the time before it was computed, and the start of its time to live, which includes the wait for a commit.
+     *
+     * @param isWinner whether {@link Entries#putIfAbsent} has stored it
+     */
+    record Entry(@Nullable Object get, int group, long since, long bornNanos, boolean isWinner)
+            implements Cache.ValueWrapper {
 
         Entry from(long time) {
-            return new Entry(get, group, time, bornNanos);
+            return new Entry(get, group, time, bornNanos, isWinner);
         }
     }
 
@@ -140,7 +145,7 @@ final class Entries {
 
     /** Keeps a value that was read: for all callers if it is committed and current, and otherwise for the caller's transaction or request. */
     void fill(Object key, @Nullable Object value, Caller caller) {
-        Entry entry = new Entry(value, groupOf(key), caller.snapshot(), System.nanoTime());
+        Entry entry = new Entry(value, groupOf(key), caller.snapshot(), System.nanoTime(), false);
         boolean isShared = !caller.maySeeUncommittedData() && share(key, entry);
         if (!isShared && caller.transaction() != null) {
             caller.transaction().keep(this, key, entry.from(caller.began()));
@@ -173,7 +178,7 @@ final class Entries {
             boolean isLatest = invalidations.isKeyValid(key, group, since);
             long time = invalidations.invalidateKey(key, group);
             if (isLatest) {
-                values.put(key, new Entry(value, group, time, System.nanoTime()));
+                values.put(key, new Entry(value, group, time, System.nanoTime(), false));
                 puts.increment();
             } else {
                 values.invalidate(key);
@@ -183,7 +188,10 @@ final class Entries {
         caller.afterEviction();
     }
 
-    /** Returns the entry of a key, or else keeps a value for all callers at once. Spring demands that also in a transaction. */
+    /**
+     * Returns the entry of a key, or else keeps a value for all callers at once. Spring demands that also in a transaction. If that has
+     * evicted the key, a shared entry may be older than its write, so only another winner counts as present.
+     */
     @Nullable
     Entry putIfAbsent(Object key, @Nullable Object value, Caller caller) {
         Entry found = find(key, caller);
@@ -192,20 +200,23 @@ final class Entries {
         }
         others.announce(name);
         int group = groupOf(key);
+        CacheTransaction transaction = caller.transaction();
+        boolean hasEvicted = transaction != null && transaction.bypasses(this, key);
         Entry entry;
+        boolean wins = false;
         synchronized (invalidations) {
-            Entry winner = shared(key);
-            if (winner != null) {
-                return winner;
+            entry = shared(key);
+            if (entry == null || (hasEvicted && !entry.isWinner)) {
+                wins = true;
+                entry = new Entry(value, group, Ticks.now(), System.nanoTime(), true);
+                values.put(key, entry);
+                puts.increment();
             }
-            entry = new Entry(value, group, Ticks.now(), System.nanoTime());
-            values.put(key, entry);
         }
-        puts.increment();
-        if (caller.transaction() != null && caller.transaction().bypasses(this, key)) {
-            caller.transaction().keep(this, key, entry);
+        if (transaction != null && hasEvicted) {
+            transaction.keep(this, key, entry);
         }
-        return null;
+        return wins ? null : entry;
     }
 
     void evict(Object key, Caller caller) {

@@ -174,7 +174,32 @@ final class TransactionsTest {
             cache.clear();
             assertNull(inAnotherRequest(() -> cache.putIfAbsent("form", "other")));
             assertEquals("other", cache.putIfAbsent("form", "late").get());
+            assertEquals("other", cache.get("form", String.class));
         });
+    }
+
+    @Test
+    void putIfAbsent_afterAnEviction_ignoresTheOldValueThatAnotherRequestHasCached() {
+        for (boolean loads : List.of(false, true)) {
+            transactions(false).executeWithoutResult(status -> {
+                cache.evict("price");
+                inAnotherRequest(() -> {
+                    if (!loads) {
+                        cache.put("price", "old");
+                    }
+                    return cache.get("price", () -> "old");
+                });
+                assertNull(cache.get("price"));
+                assertNull(cache.putIfAbsent("price", "new"));
+                assertEquals("new", cache.get("price", String.class));
+                assertEquals(
+                        "new",
+                        inAnotherRequest(
+                                () -> cache.putIfAbsent("price", "late").get()));
+                status.setRollbackOnly();
+            });
+            assertNull(cache.get("price"));
+        }
     }
 
     @Test
