@@ -44,7 +44,8 @@ final class Postgres implements Dialect {
     private static final String BEGIN = "begin isolation level read committed;"
             + " set local idle_in_transaction_session_timeout = '5s'; select " + GUARDS;
 
-    /* After waiting for the row, PostgreSQL checks the condition again, and so notices a deletion or a newer snapshot. */
+    /* After waiting for the row, PostgreSQL checks its columns again, and so notices a deletion or a newer snapshot. The subqueries for the
+     * change and the mark see only the state at the start of the statement. */
     private static final String SNAPSHOT = """
             with given (space, generation, pos, tag) as (values (?::text, ?::int, ?::bigint, ?::bigint)
             ), locked as (
