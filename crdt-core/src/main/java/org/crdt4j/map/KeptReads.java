@@ -11,6 +11,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.platform.ObjectSizes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,8 @@ public final class KeptReads {
     private static final int MAX_CHANGED = 64;
 
     /* at least the heap of a node, and that of a small value with its entry in a collection */
-    private static final long HEAP_OF_A_NODE = 320;
-    private static final long HEAP_OF_A_VALUE = 96;
+    private static final long HEAP_OF_A_NODE = ObjectSizes.scaled(320);
+    private static final long HEAP_OF_A_VALUE = ObjectSizes.scaled(96);
 
     /** Identifies one way to read a map. A node keeps the results of the last two. */
     @InternalApi

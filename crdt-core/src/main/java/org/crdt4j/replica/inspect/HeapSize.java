@@ -6,6 +6,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -16,11 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.map.KeptReads;
+import org.crdt4j.platform.ObjectSizes;
 import org.crdt4j.platform.PerClass;
 import org.crdt4j.platform.Reflection;
 import org.crdt4j.replica.store.Published;
@@ -30,20 +35,40 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the heap of a replica's state by following its references. The encoded size does not tell it: a byte of that takes between 1 and
- * more than 30 in memory, depending on the type. Assumes compressed pointers. Not thread-safe.
+ * more than 30 in memory, depending on the type. Not thread-safe.
  */
 public final class HeapSize {
 
     /* The classes of the JDK cannot be looked into, so its collections are counted by what they contain. Lambdas are not followed, since they
      * lead to listeners; nor is what replicas share. */
 
-    private static final int HEADER = 12;
-    private static final int ARRAY_HEADER = 16;
-    private static final int REFERENCE = 4;
-    private static final int COLLECTION = 56;
-    private static final int LIST_ELEMENT = 6;
-    private static final int HASHED_ELEMENT = 48;
-    private static final int OPAQUE = 24;
+    private static final int REFERENCE = ObjectSizes.REFERENCE;
+    private static final long EMPTY_ARRAY = ObjectSizes.ofArray(0);
+
+    /* These are the sizes of a LinkedHashMap, of its entry with two slots of its table, of a list's slot with spare room, and of a String. */
+    private static final long COLLECTION = ObjectSizes.ofObject(6, 17);
+    private static final long HASHED_ELEMENT = ObjectSizes.ofObject(5, Integer.BYTES) + 2L * REFERENCE;
+    private static final long LIST_ELEMENT = 3L * REFERENCE / 2;
+    private static final long OPAQUE = ObjectSizes.ofObject(1, Long.BYTES);
+
+    private static final long BIG_INTEGER = ObjectSizes.ofObject(1, 5 * Integer.BYTES);
+
+    /* These are the common values of the JDK that differ from OPAQUE. A date with a time consists of three or four objects. */
+    private static final Map<Class<?>, Long> KNOWN_LEAVES = Map.ofEntries(
+            Map.entry(BigInteger.class, BIG_INTEGER),
+            Map.entry(BigDecimal.class, ObjectSizes.ofObject(2, 2 * Long.BYTES)),
+            Map.entry(Character.class, ObjectSizes.ofObject(0, Character.BYTES)),
+            Map.entry(Short.class, ObjectSizes.ofObject(0, Short.BYTES)),
+            Map.entry(Integer.class, ObjectSizes.ofObject(0, Integer.BYTES)),
+            Map.entry(Float.class, ObjectSizes.ofObject(0, Float.BYTES)),
+            Map.entry(Long.class, ObjectSizes.ofObject(0, Long.BYTES)),
+            Map.entry(Double.class, ObjectSizes.ofObject(0, Double.BYTES)),
+            Map.entry(UUID.class, ObjectSizes.ofObject(0, 2 * Long.BYTES)),
+            Map.entry(LocalDateTime.class, 3 * OPAQUE),
+            Map.entry(OffsetDateTime.class, 4 * OPAQUE),
+            Map.entry(ZonedDateTime.class, 4 * OPAQUE));
+
+    private static final int RECENT_LEAVES = 128;
 
     private enum Kind {
         SHARED,
@@ -64,6 +89,7 @@ public final class HeapSize {
     };
 
     private final SeenObjects seen = new SeenObjects();
+    private final @Nullable Object[] recentLeaves = new Object[RECENT_LEAVES];
     private final Deque<Object> open = new ArrayDeque<>();
     private long bytes;
 
@@ -74,7 +100,7 @@ public final class HeapSize {
         return ofValue(state);
     }
 
-    /** Returns the bytes of a value and of all that it refers to. */
+    /** Returns the bytes of a value and of all that it refers to. A value that is itself a cached box counts like any other box. */
     public static long ofValue(Object value) {
         Shape shape = SHAPES.get(value.getClass());
         if (shape.kind == Kind.LEAF) {
@@ -88,31 +114,61 @@ public final class HeapSize {
         return size.bytes;
     }
 
-    /* Small leaves are most of the objects, so they are counted at each reference and not remembered. */
+    /* Small leaves are most of the objects, so only the recent ones are remembered. That finds the constants of an application. */
     private void add(@Nullable Object object) {
-        if (object == null) {
+        if (object == null || isCachedBox(object)) {
             return;
         }
         Shape shape = SHAPES.get(object.getClass());
         if (shape.kind == Kind.LEAF) {
             long content = contentOf(object);
-            bytes += content < COLLECTION || seen.add(object) ? shape.bytes + content : 0;
+            boolean isNew = content < COLLECTION ? !isRecent(object) : seen.add(object);
+            bytes += isNew ? shape.bytes + content : 0;
         } else if (shape.kind != Kind.SHARED && seen.add(object)) {
             open.push(object);
         }
     }
 
+    /* The comparable classes of the JDK have a hash that is much cheaper than the first call of identityHashCode. */
+    @SuppressWarnings("ReferenceEquality") // an equal copy takes heap of its own
+    private boolean isRecent(Object leaf) {
+        if (!(leaf instanceof Comparable)) {
+            return false;
+        }
+        int slot = ((leaf.hashCode() * 0x9E3779B9) >>> Short.SIZE) % RECENT_LEAVES;
+        boolean isKnown = recentLeaves[slot] == leaf;
+        recentLeaves[slot] = leaf;
+        return isKnown;
+    }
+
+    /* Boxing returns one shared instance for each of these values. */
+    private static boolean isCachedBox(Object object) {
+        if (object instanceof Integer || object instanceof Long || object instanceof Short) {
+            return ((Number) object).longValue() == ((Number) object).byteValue();
+        }
+        return object instanceof Boolean
+                || object instanceof Byte
+                || (object instanceof Character letter && letter <= Byte.MAX_VALUE);
+    }
+
     private static long contentOf(Object leaf) {
         if (leaf instanceof CharSequence text) {
-            return aligned(ARRAY_HEADER + (isLatin(text) ? 1L : 2L) * text.length());
+            return ObjectSizes.ofArray((isLatin(text) ? 1L : 2L) * text.length());
         } else if (leaf instanceof BigInteger number) {
-            return aligned(2 * ARRAY_HEADER + number.bitLength() / Byte.SIZE);
+            return ObjectSizes.ofArray(Integer.BYTES + number.bitLength() / Byte.SIZE);
         } else if (leaf instanceof BigDecimal number) {
-            return OPAQUE + contentOf(number.unscaledValue());
+            return digitsOf(number);
         } else if (leaf instanceof BitSet bits) {
-            return ARRAY_HEADER + (long) bits.size() / Byte.SIZE;
+            return ObjectSizes.ofArray(bits.size() / Byte.SIZE);
         }
         return 0;
+    }
+
+    /* A number that keeps its digits in a long creates a BigInteger for each call. */
+    @SuppressWarnings("ReferenceEquality")
+    private static long digitsOf(BigDecimal number) {
+        BigInteger digits = number.unscaledValue();
+        return digits == number.unscaledValue() ? BIG_INTEGER + contentOf(digits) : 0;
     }
 
     private static boolean isLatin(CharSequence text) {
@@ -127,7 +183,7 @@ public final class HeapSize {
     private void visit(Object object) {
         Shape shape = SHAPES.get(object.getClass());
         if (shape.kind == Kind.ARRAY) {
-            bytes += aligned(ARRAY_HEADER + shape.bytes * Array.getLength(object));
+            bytes += ObjectSizes.ofArray(shape.bytes * Array.getLength(object));
             if (object instanceof Object[] elements) {
                 for (Object element : elements) {
                     add(element);
@@ -154,17 +210,17 @@ public final class HeapSize {
 
     private void visitContent(Object container) {
         if (container instanceof Map<?, ?> map) {
-            bytes += COLLECTION + (long) HASHED_ELEMENT * map.size();
+            bytes += COLLECTION + HASHED_ELEMENT * map.size();
             map.forEach((key, value) -> {
                 add(key);
                 add(value);
             });
         } else if (container instanceof Collection<?> elements) {
-            bytes += (long) (elements instanceof Set ? HASHED_ELEMENT : LIST_ELEMENT) * elements.size();
-            bytes += elements instanceof Set ? COLLECTION : ARRAY_HEADER;
+            bytes += (elements instanceof Set ? HASHED_ELEMENT : LIST_ELEMENT) * elements.size();
+            bytes += elements instanceof Set ? COLLECTION : EMPTY_ARRAY;
             elements.forEach(this::add);
         } else if (container instanceof AtomicReferenceArray<?> array) {
-            bytes += ARRAY_HEADER + (long) REFERENCE * array.length();
+            bytes += ObjectSizes.ofArray((long) REFERENCE * array.length());
             for (int index = 0; index < array.length(); index++) {
                 add(array.get(index));
             }
@@ -196,9 +252,14 @@ public final class HeapSize {
                     AtomicReferenceArray.class,
                     AtomicReference.class,
                     Optional.class);
-            return new Shape(holdsOthers ? Kind.CONTAINER : Kind.LEAF, OPAQUE, List.of());
+            return new Shape(
+                    holdsOthers ? Kind.CONTAINER : Kind.LEAF, KNOWN_LEAVES.getOrDefault(type, OPAQUE), List.of());
         }
-        long size = HEADER;
+        return shapeOfFields(type);
+    }
+
+    private static Shape shapeOfFields(Class<?> type) {
+        long size = 0;
         List<Field> references = new ArrayList<>();
         Class<?> level = type;
         for (; !Reflection.isOfPlatform(level); level = level.getSuperclass()) {
@@ -215,7 +276,10 @@ public final class HeapSize {
             }
         }
         boolean extendsContainer = level != Object.class && !Modifier.isAbstract(level.getModifiers());
-        return new Shape(extendsContainer ? Kind.CONTAINER : Kind.FIELDS, aligned(size), List.copyOf(references));
+        return new Shape(
+                extendsContainer ? Kind.CONTAINER : Kind.FIELDS,
+                ObjectSizes.ofObject(0, size),
+                List.copyOf(references));
     }
 
     private static boolean isAnyOf(Class<?> type, Class<?>... kinds) {
@@ -232,11 +296,9 @@ public final class HeapSize {
             return Long.BYTES;
         } else if (type == byte.class || type == boolean.class) {
             return 1;
+        } else if (type == int.class || type == float.class) {
+            return Integer.BYTES;
         }
         return type == char.class || type == short.class ? Short.BYTES : REFERENCE;
-    }
-
-    private static long aligned(long size) {
-        return (size + 7) & -8L;
     }
 }

@@ -14,6 +14,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.platform.ObjectSizes;
 import org.crdt4j.replica.inspect.HeapSize;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +30,8 @@ public record EventWatch<D>(
         implements WireFormat<D> {
 
     /* what a type needs for an object, and for an entry or a dot, without the values */
-    private static final long HEAP_OF_A_DELTA = 400;
-    private static final long HEAP_OF_AN_ITEM = 48;
+    private static final long HEAP_OF_A_DELTA = ObjectSizes.scaled(400);
+    private static final long HEAP_OF_AN_ITEM = ObjectSizes.scaled(48);
 
     /** Returns the replicas that an encoded delta names. */
     public static Set<ReplicaId> originsIn(WireFormat<?> format, byte[] delta, Codec codec) {

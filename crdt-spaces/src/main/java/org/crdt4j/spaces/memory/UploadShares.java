@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.memory;
 
+import org.crdt4j.platform.ObjectSizes;
+
 /**
  * The shares for the uploads of a process, from their decoding to their commit. The usual parts of an upload do not wait for large
  * transactions. A large snapshot takes its turn among these, since each large upload causes one that needs as much heap.
@@ -11,7 +13,7 @@ public record UploadShares(Share medium, Share large) {
     private static final int MEDIUM_BYTES = 512 << 10;
 
     /* for a map of short strings, with all copies; large values need a quarter of that */
-    private static final long HEAP_OF_A_BYTE = 32;
+    private static final long HEAP_OF_A_BYTE = ObjectSizes.scaled(32);
 
     /** Whether data of an encoded size never waits. */
     public static boolean isSmall(long bytes) {
