@@ -21,6 +21,7 @@ public final class HeapEstimate {
 
     private static final long LEAST_GROWTH = 4 << 10;
     private static final long LOOSE = 8;
+    private static final long LARGE_DIVISOR = 16;
 
     private long measured;
     private long growth;
@@ -43,6 +44,15 @@ public final class HeapEstimate {
 
     public void add(long messageBytes) {
         growth += MOST_HEAP_OF_A_BYTE * messageBytes;
+    }
+
+    /**
+     * Returns the bound for a message if it is large beside both the last measurement and the memory for all spaces, and otherwise 0. Such a
+     * message is worth a measurement of its own.
+     */
+    public long boundIfLarge(long messageBytes, long memory) {
+        long bound = MOST_HEAP_OF_A_BYTE * messageBytes;
+        return bound > Math.max(LEAST_GROWTH, Math.max(measured, memory) / LARGE_DIVISOR) ? bound : 0;
     }
 
     /** Adds the heap of records that reads have kept. */

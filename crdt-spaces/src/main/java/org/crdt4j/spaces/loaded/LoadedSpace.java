@@ -107,6 +107,10 @@ public abstract class LoadedSpace extends Cached {
     @GuardedBy("this")
     private final HeapEstimate footprint = new HeapEstimate();
 
+    /* the part of the estimate that stands for large messages, until the measurement that follows them has ended */
+    @GuardedBy("this")
+    private long unsettledBytes;
+
     @GuardedBy("this")
     private final LogTail tail = new LogTail();
 
@@ -125,6 +129,7 @@ public abstract class LoadedSpace extends Cached {
     private volatile Head head = Head.NONE;
     private volatile boolean isBehind;
     private volatile boolean hasDoubled;
+    private volatile boolean hasLargeMessage;
     private volatile @Nullable LostChangesException lost;
 
     /* Loading sets these. The events are null if the replica keeps a random identity. */
@@ -652,6 +657,12 @@ public abstract class LoadedSpace extends Cached {
 
     /** Adds messages that the replica has applied to the estimate of its heap. */
     protected final synchronized void grow(long messageBytes) {
+        long large =
+                footprint.boundIfLarge(messageBytes, context.settings.budget().memory());
+        if (large > 0) {
+            unsettledBytes += large;
+            hasLargeMessage = true;
+        }
         footprint.add(messageBytes);
         hasDoubled = footprint.hasDoubled();
         account();
@@ -660,7 +671,7 @@ public abstract class LoadedSpace extends Cached {
     /** Measures the heap if the estimate has become too rough. Must follow each use, outside the lock of the replica. */
     public void measureIfDue() {
         countKeptReads();
-        if (hasDoubled && (isMemoryShort() || isLoose())) {
+        if (hasLargeMessage || (hasDoubled && (isMemoryShort() || isLoose()))) {
             measure();
         }
     }
@@ -700,6 +711,11 @@ public abstract class LoadedSpace extends Cached {
         }
     }
 
+    /** Returns the estimate of its heap without the large messages that are about to be measured. It needs no lock of the replica. */
+    synchronized long settledHeapBytes() {
+        return footprint.heap(unconfirmed.bytes()) - Math.min(unsettledBytes, footprint.growth());
+    }
+
     /** Whether its data takes more of the heap than a limit. The records that reads have kept are dropped before they would count. */
     public boolean isLargerThan(long bytes) {
         countKeptReads();
@@ -727,13 +743,17 @@ public abstract class LoadedSpace extends Cached {
 
     private long measure() {
         long growth;
+        long unsettled;
         synchronized (this) {
             growth = footprint.growth();
+            unsettled = unsettledBytes;
             hasDoubled = false;
+            hasLargeMessage = false;
         }
         long bytes = ReplicaHost.of(replica).housekeeping().heap();
         synchronized (this) {
             footprint.measured(bytes, growth);
+            unsettledBytes = Math.max(0, unsettledBytes - unsettled);
             hasDoubled = footprint.hasDoubled();
             account();
         }

@@ -354,22 +354,30 @@ public final class LoadedSpaces {
     /**
      * Whether a space may take more data from a remote user. Spaces that are in use are not unloaded, so their growth has to stop when they
      * are well above the budget. A single space may have any size.
+     *
+     * <p>The estimate for a large message can be twenty times too high, so the message counts only when its space has been measured. The
+     * thread that applies it does that next. Until then an upload, or the update of an editor, holds its own share of the heap.
      */
     public boolean hasRoomFor(LoadedSpace loaded) {
-        if (!isOverfull()) {
+        if (!isOverfull(cache.bytes()) || !isOverfull(settledBytes())) {
             return true;
         }
         long unused = loaded.heapBytes(); // the estimate may be far too high
         cache.trim();
-        if (!isOverfull()) {
+        long bytes = settledBytes();
+        if (!isOverfull(bytes)) {
             return true;
         }
-        diagnostics.overfull(cache.bytes(), budget.memory());
+        diagnostics.overfull(bytes, budget.memory());
         return false;
     }
 
-    private boolean isOverfull() {
-        return budget.isOverfull(cache.bytes()) && cache.size() > 1;
+    private long settledBytes() {
+        return cache.values().stream().mapToLong(LoadedSpace::settledHeapBytes).sum();
+    }
+
+    private boolean isOverfull(long bytes) {
+        return budget.isOverfull(bytes) && cache.size() > 1;
     }
 
     /* Changes that were dropped earlier are reported to onLost only. */

@@ -32,6 +32,7 @@ import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
@@ -167,6 +168,23 @@ final class RefusalsTest {
         assertTrue(server.process().spaces().stats().memory() > memory + FULL / 4);
         send(drive, () -> drive.set("tags").add("read"));
         assertEquals(0, count(server, Kind.LIMIT));
+    }
+
+    @Test
+    void aLargeValueThatIsNotMeasuredYetGetsNoUploadToAnotherSpaceRefused() {
+        Server server = devices.server(database, builder -> builder.memory(2 << 20), limits -> limits);
+        Space notes = devices.device("ann", server).synced("notes");
+        Space album = server.space("album");
+        List<Long> refusals = new CopyOnWriteArrayList<>();
+        Subscription listener = album.<String, String>map("photos").onChange(change -> {
+            CompletableFuture<Void> upload =
+                    notes.sync().confirm(() -> notes.set("tags").add("draft"));
+            until(() -> upload.isDone() || count(server, Kind.SERVER_CANNOT_STORE) > 0);
+            refusals.add(count(server, Kind.SERVER_CANNOT_STORE));
+        });
+        stored(album, () -> album.<String, String>map("photos").put("beach", "A".repeat(150_000)));
+        listener.close();
+        assertEquals(List.of(0L), refusals);
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.house.Scale;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.history.Revision;
 import org.crdt4j.spaces.presence.PresenceExchange;
@@ -189,6 +190,19 @@ final class DocumentsInSpacesTest {
             editors.tick();
             return heard.stream().anyMatch(each -> each.startsWith("\0\0"));
         });
+    }
+
+    @Test
+    void pasteThatIsNotMeasuredYet_getsNoTypingInOtherDocumentsRefused() {
+        YEditors editors = editors(processes.start(builder -> builder.memory(2 << 20)));
+        Page ann = new Page(editors, "poster", "ann").saved();
+        Page bob = new Page(editors, "notes", "bob").saved();
+        Subscription typing = editors.document("poster").onChange(change -> bob.type("x"));
+        ann.type("A".repeat(150_000));
+        ann.saved();
+        typing.close();
+        assertEquals(List.of("read-write"), bob.until(() -> !bob.text().isEmpty()).events);
+        assertEquals("x", text(editors));
     }
 
     /** Opens a document as y-websocket does, and notes the messages and the reason for closing as text. */
