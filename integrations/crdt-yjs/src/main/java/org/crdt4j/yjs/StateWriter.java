@@ -86,7 +86,8 @@ final class StateWriter {
         List<ClientItems> grown = new ArrayList<>();
         Map<ClientItems, Ranges> deleted = new HashMap<>();
         for (ClientItems client : store.clients.values()) {
-            if (client.end() > seen.getOrDefault(client.id, 0) || client.isWaiting()) {
+            int clock = seen.getOrDefault(client.id, 0);
+            if (client.end() > clock || !waitingPieces(client, clock).isEmpty()) { // Yjs 14 refuses an empty section
                 grown.add(client);
             }
             Ranges ranges = deletedOf(client);
