@@ -4,6 +4,7 @@ package org.crdt4j.spaces.servlet;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import jakarta.websocket.DeploymentException;
@@ -102,7 +103,7 @@ public final class SocketServlet extends HttpServlet {
                 .configurator(wire.configurator())
                 .build();
         try {
-            container().upgradeHttpToWebSocket(request, response, config, Map.of());
+            container().upgradeHttpToWebSocket(new WithoutAddress(request), response, config, Map.of());
         } catch (DeploymentException refused) {
             throw new ServletException(refused);
         }
@@ -139,6 +140,29 @@ public final class SocketServlet extends HttpServlet {
         if (open != null) {
             open.close();
             logins.restore();
+        }
+    }
+
+    /** Hides the address, which the handshake has already. A container would parse it again, and refuse what browsers do not escape. */
+    private static final class WithoutAddress extends HttpServletRequestWrapper {
+
+        WithoutAddress(HttpServletRequest request) {
+            super(request);
+        }
+
+        @Override
+        public String getRequestURI() {
+            return getContextPath() + getServletPath();
+        }
+
+        @Override
+        public @Nullable String getQueryString() {
+            return null;
+        }
+
+        @Override
+        public Map<String, String[]> getParameterMap() {
+            return Map.of();
         }
     }
 }

@@ -23,6 +23,10 @@ final class JettyWire implements FrameHandler, Wire {
     private volatile @Nullable CoreSession socket;
     private volatile @Nullable Link link;
     private volatile boolean writing;
+
+    /* whether the message that is arriving is a text; its further frames do not say so */
+    private volatile boolean isInText;
+
     private final Callback whenWritten = Callback.from(this::written, failure -> lost());
 
     JettyWire(Links links, Handshake handshake) {
@@ -43,11 +47,16 @@ final class JettyWire implements FrameHandler, Wire {
     @Override
     public void onFrame(Frame frame, Callback callback) {
         switch (frame.getOpCode()) {
-            case OpCode.BINARY, OpCode.CONTINUATION -> {
-                link().receive(payload(frame), frame.isFin(), () -> next(callback));
-                return;
+            case OpCode.BINARY, OpCode.TEXT, OpCode.CONTINUATION -> {
+                if (frame.getOpCode() != OpCode.CONTINUATION) {
+                    isInText = frame.getOpCode() == OpCode.TEXT;
+                }
+                if (!isInText) {
+                    link().receive(payload(frame), frame.isFin(), () -> next(callback));
+                    return;
+                }
+                link().receiveText();
             }
-            case OpCode.TEXT -> link().receiveText();
             case OpCode.PONG -> link().pong();
             case OpCode.PING -> {
                 Callback next = Callback.from(() -> next(callback), callback::failed);

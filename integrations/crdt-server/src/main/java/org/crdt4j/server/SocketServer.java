@@ -54,7 +54,8 @@ public final class SocketServer implements AutoCloseable {
             tls = new SslContextFactory.Server();
             tls.setSslContext(settings.tls);
         }
-        connector = new ServerConnector(jetty, tls, new HttpConnectionFactory(http));
+        HttpConnectionFactory requests = new HttpConnectionFactory(http);
+        connector = new ServerConnector(jetty, tls, new PercentSigns(requests), requests);
         connector.setHost(settings.host);
         connector.setPort(settings.port);
         connector.setReuseAddress(true);
@@ -134,8 +135,9 @@ public final class SocketServer implements AutoCloseable {
         }
 
         /**
-         * Names the pages that may connect, such as {@code https://app.example.com}; {@code *} allows all. Pages on {@code localhost}
-         * may always connect to {@code localhost}. Clients that are no browsers are not checked.
+         * Names the pages that may connect, such as {@code https://app.example.com}; {@code *} allows all. A desktop application
+         * may have an origin such as {@code file://} or {@code app://.}. Pages on {@code localhost} or a name below it may always connect to
+         * {@code localhost}. Clients that are no browsers are not checked.
          */
         public Builder origins(String... origins) {
             this.origins = new Origins(List.of(origins));

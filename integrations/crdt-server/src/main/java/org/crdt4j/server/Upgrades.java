@@ -13,6 +13,7 @@ import org.crdt4j.spaces.socket.link.Origins;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -88,7 +89,13 @@ final class Upgrades extends Handler.Abstract {
                 return new JettyWire(links, handshake);
             }
         };
-        return handshaker.upgradeRequest(negotiator, request, response, callback, components, sockets);
+        return handshaker.upgradeRequest(negotiator, withoutAddress(request), response, callback, components, sockets);
+    }
+
+    /* The handshake has the address already. Jetty would make a java.net.URI of it, which refuses what browsers do not escape. */
+    private static Request withoutAddress(Request request) {
+        return Request.serveAs(
+                request, HttpURI.build(request.getHttpURI(), "/", null, null).asImmutable());
     }
 
     private static boolean answer(Response response, Callback callback, int status, String text) {

@@ -6,8 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -46,6 +51,7 @@ final class AdaptersTest {
     private static final class Echo implements SocketEndpoint {
         final Semaphore ticks = new Semaphore(0);
         final Semaphore leavers = new Semaphore(0);
+        final BlockingQueue<String> unescaped = new LinkedBlockingQueue<>();
 
         @Override
         public SocketSession open(Handshake handshake, SocketConnection connection) {
@@ -53,6 +59,10 @@ final class AdaptersTest {
                     (handshake.path() + "|" + handshake.parameter("token").orElse("") + "|"
                                     + handshake.cookie("b").orElse(""))
                             .getBytes(UTF_8));
+            if (handshake.header("Unescaped").isPresent()) {
+                unescaped.add(
+                        handshake.path() + " as " + handshake.parameter("user").orElse(""));
+            }
             if (handshake.path().equals("refused")) {
                 connection.close(4403, "é".repeat(100));
             }
@@ -138,6 +148,30 @@ final class AdaptersTest {
             Client client = new Client(port, "/echo/team/%C3%9Cbersicht%201+2;x?token=a%26b+c", PAGE);
             assertEquals("team/Übersicht 1+2;x|a&b c|2", client.next());
             assertEquals("||2", new Client(port, "/echo", "http://localhost:5173").next());
+        }
+
+        @Test
+        void whatBrowsersDoNotEscape_arrivesAsItIs() throws Exception {
+            assertEquals("pages/[id].tsx as ", opened("/echo/pages/[id].tsx"));
+            assertEquals("a|b^c as idp|{1}^[2]`\\", opened("/echo/a|b^c?user=idp|{1}^[2]`\\"));
+            assertEquals("x as 100%", opened("/echo/x?user=100%"));
+        }
+
+        /** Sends the parts of an address one by one and as they are, and returns what the endpoint has got. */
+        String opened(String... parts) throws IOException, InterruptedException {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                socket.setTcpNoDelay(true);
+                socket.getOutputStream().write("GET ".getBytes(UTF_8));
+                for (String part : parts) {
+                    socket.getOutputStream().write(part.getBytes(UTF_8));
+                }
+                String rest =
+                        " HTTP/1.1\r\nHost: localhost\r\nUnescaped: yes\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+                                + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: " + "B".repeat(21) + "A==\r\n\r\n";
+                socket.getOutputStream().write(rest.getBytes(UTF_8));
+                String status = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
+                return status.contains(" 101") ? echo.unescaped.poll(2, TimeUnit.MINUTES) : status;
+            }
         }
 
         @Test
@@ -261,6 +295,17 @@ final class AdaptersTest {
         }
 
         @Test
+        void percentSignThatBeginsNoEscape_standsForItself() throws Exception {
+            assertEquals("100% sure as 5%", opened("/echo/100%%20sure?user=5%"));
+            assertEquals("a b%z% as ", opened("/echo/a%", "2", "0b%z", "%"));
+            assertEquals(
+                    "%".repeat(300) + " as " + "x".repeat(20_000),
+                    opened("/echo/" + "%".repeat(300), "?user=" + "x".repeat(20_000)));
+            assertEquals("x".repeat(10_000) + " as ", opened("/echo/" + "x".repeat(10_000)));
+            assertEquals("HTTP/1.1 400 Bad Request", opened("/echo/" + "%".repeat(4_000)));
+        }
+
+        @Test
         void itRestartsAtOnceOnItsPort_andFailsLoudlyIfThatIsTaken() throws Exception {
             Client client = new Client(port, "/echo/x", PAGE);
             client.next();
@@ -284,6 +329,8 @@ final class AdaptersTest {
             tomcat.setBaseDir(directory.toString());
             tomcat.setPort(0);
             tomcat.getConnector().setProperty("address", "127.0.0.1");
+            tomcat.getConnector().setProperty("relaxedPathChars", "[]|^");
+            tomcat.getConnector().setProperty("relaxedQueryChars", "[]|^{}`\\");
             Context context = tomcat.addContext("", null);
             context.addServletContainerInitializer(new WsSci(), null);
             Tomcat.addServlet(context, "echo", new SocketServlet(echo, PAGE));

@@ -92,7 +92,11 @@ public final class Link implements SocketConnection {
 
     /** Takes a part of a text message. */
     public void receiveText() {
-        close(NOT_BINARY, "binary messages only");
+        if (receiver.ignoresText()) {
+            pong();
+        } else {
+            close(NOT_BINARY, "binary messages only");
+        }
     }
 
     /** Notes a sign of life. */

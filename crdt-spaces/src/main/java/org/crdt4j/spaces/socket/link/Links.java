@@ -26,6 +26,7 @@ public final class Links implements AutoCloseable {
     private static final String THREAD_NAME = "crdt4j-sockets";
     private static final int THREADS = 16;
     private static final long CLOSING_SECONDS = 10;
+    private static final int LOGGED_LIMITS = 10;
 
     /** How many threads of the web server may be within queued sessions at once. */
     static final int MAX_BORROWED_THREADS = 16;
@@ -41,6 +42,7 @@ public final class Links implements AutoCloseable {
 
     private final SocketEndpoint endpoint;
     private final Set<Link> open = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> loggedLimits = ConcurrentHashMap.newKeySet();
     private final AtomicLong freeBytes;
     private final long allBytes;
     private final long bytesForWriters;
@@ -110,6 +112,16 @@ public final class Links implements AutoCloseable {
     void release(long bytes) {
         if (bytes > 0) {
             freeBytes.addAndGet(bytes);
+        }
+    }
+
+    /** Logs that a message was too large. Clients send it again and again, so each limit is logged once. */
+    void logTooLarge(int limit) {
+        if (loggedLimits.size() < LOGGED_LIMITS && loggedLimits.add(limit)) {
+            LOG.log(
+                    Level.WARNING,
+                    "a socket is closed with code 1009, because its client has sent a message of more than " + limit
+                            + " bytes. Further such messages are not logged");
         }
     }
 

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket.link;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.platform.Logger.Level;
@@ -19,39 +16,39 @@ import org.jspecify.annotations.Nullable;
 public final class Origins {
 
     private static final String ANY = "*";
-    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
     private static final int LOGGED_PAGES = 100;
     private static final int LONGEST_LOGGED_PAGE = 300;
 
-    private final Set<String> listed = new HashSet<>();
+    private final boolean allowsAny;
+    private final Set<Origin> listed = new HashSet<>();
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-    /** Takes origins such as {@code https://app.example.com}, or {@code *}. */
+    /** Takes origins such as {@code https://app.example.com} and {@code file://}, or {@code *}. */
     public Origins(Collection<String> origins) {
-        for (String origin : origins) {
-            URI uri = parse(origin);
-            if (uri == null && !origin.equals(ANY)) {
+        allowsAny = origins.contains(ANY);
+        for (String text : origins) {
+            Origin origin = Origin.parse(text);
+            if (origin != null) {
+                listed.add(origin);
+            } else if (!text.equals(ANY)) {
                 throw new IllegalArgumentException(
-                        "an origin is a scheme, a host and perhaps a port, such as https://app.example.com: " + origin);
+                        "an origin is a scheme, a host and perhaps a port, such as https://app.example.com: " + text);
             }
-            listed.add(uri == null ? ANY : uri.getScheme() + "://" + authority(uri));
         }
     }
 
     /** Returns whether the page is listed, or it and the address that it asks for are both on the user's own machine. */
     public boolean allow(Handshake handshake) {
-        String origin = handshake.header("Origin").orElse(null);
-        if (origin == null || listed.contains(ANY)) {
+        if (allowsAny || !handshake.header("Origin").isPresent()) {
             return true;
         }
-        URI page = parse(origin);
+        Origin page = page(handshake);
         if (page == null) {
             return false;
         }
-        URI server = server(page, handshake);
-        return listed.contains(page.getScheme() + "://" + authority(page))
-                || (server != null && LOOPBACK.contains(page.getHost()) && LOOPBACK.contains(server.getHost()));
+        Origin server = server(page, handshake);
+        return listed.contains(page) || (server != null && page.isLoopback() && server.isLoopback());
     }
 
     /**
@@ -61,50 +58,39 @@ public final class Origins {
      * @param server the scheme, host and port of the request, as the web server has determined them
      */
     public static boolean isOwnPage(Handshake handshake, String server) {
-        URI page = parse(handshake.header("Origin").orElse(""));
+        Origin page = page(handshake);
         if (page == null) {
             return false;
         }
         String forwarded = handshake.header("X-Forwarded-Host").orElse("").split(",", -1)[0];
-        return isAt(page, parse(server))
-                || isAt(page, server(page, handshake))
-                || isAt(page, parse(page.getScheme() + "://" + forwarded.trim()));
-    }
-
-    private static boolean isAt(URI page, @Nullable URI server) {
-        return server != null && authority(page).equals(authority(server));
+        return page.isAt(Origin.parse(server))
+                || page.isAt(server(page, handshake))
+                || page.isAt(Origin.parse(page.scheme() + "://" + forwarded.trim()));
     }
 
     /** Logs that a page was refused, since a browser does not show the reason. Browsers try again and again, so each page is logged once. */
     public void logRefusal(Handshake handshake) {
-        URI page = parse(handshake.header("Origin").orElse(""));
-        String name = page == null || page.getHost().length() + page.getScheme().length() > LONGEST_LOGGED_PAGE
-                ? "an unknown origin"
-                : page.getScheme() + "://" + authority(page);
+        String name = nameOfPage(handshake);
         if (logged.size() < LOGGED_PAGES && logged.add(name)) {
             Links.LOG.log(Level.WARNING, "a page from " + name + " may not connect: it is not among the origins");
         }
     }
 
-    private static @Nullable URI server(URI page, Handshake handshake) {
-        return parse(page.getScheme() + "://" + handshake.header("Host").orElse(""));
-    }
-
-    private static String authority(URI uri) {
-        int usual = uri.getScheme().equals("https") ? 443 : 80;
-        return uri.getHost() + ":" + (uri.getPort() < 0 ? usual : uri.getPort());
-    }
-
-    private static @Nullable URI parse(String origin) {
-        try {
-            URI uri = new URI(origin.toLowerCase(Locale.ROOT));
-            boolean bare = uri.getScheme() != null
-                    && uri.getHost() != null
-                    && uri.getUserInfo() == null
-                    && uri.getRawPath().length() <= 1;
-            return bare ? uri : null;
-        } catch (URISyntaxException noOrigin) {
-            return null;
+    private static String nameOfPage(Handshake handshake) {
+        Origin page = page(handshake);
+        if (page != null && page.toString().length() <= LONGEST_LOGGED_PAGE) {
+            return page.toString();
         }
+        return handshake.header("Origin").orElse("").equals("null")
+                ? "a file or a sandboxed frame, whose origin is 'null',"
+                : "an unknown origin";
+    }
+
+    private static @Nullable Origin page(Handshake handshake) {
+        return Origin.parse(handshake.header("Origin").orElse(""));
+    }
+
+    private static @Nullable Origin server(Origin page, Handshake handshake) {
+        return Origin.parse(page.scheme() + "://" + handshake.header("Host").orElse(""));
     }
 }

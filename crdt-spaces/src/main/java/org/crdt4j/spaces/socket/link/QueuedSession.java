@@ -25,4 +25,9 @@ public interface QueuedSession extends SocketSession {
      * queued messages, and lets {@link #enqueueClose} complete without waiting for the application.
      */
     default void serverStops() {}
+
+    /** Returns whether text messages are dropped. Otherwise one closes the socket. It may be called on any thread. */
+    default boolean ignoresText() {
+        return false;
+    }
 }

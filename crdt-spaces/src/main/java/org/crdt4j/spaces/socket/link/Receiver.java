@@ -36,8 +36,8 @@ final class Receiver {
     private @Nullable SocketSession session;
     private long unhandledBytes;
 
-    /* The thread that stops the server reads this. It stays set while the session ends. */
-    private volatile @Nullable QueuedSession stoppable;
+    /* The threads that read text or stop the server read this. It stays set while the session ends. */
+    private volatile @Nullable QueuedSession queuedSession;
 
     /* The part that waits until the session has handled earlier messages. The timer reads this too. */
     private volatile @Nullable Part paused;
@@ -52,16 +52,21 @@ final class Receiver {
     void open(SocketEndpoint endpoint, Handshake handshake) {
         queue.runAndWait(() -> callSession(() -> {
             session = endpoint.open(handshake, link);
-            stoppable = session instanceof QueuedSession queued ? queued : null;
+            queuedSession = session instanceof QueuedSession queued ? queued : null;
         }));
     }
 
     /** Tells the session that the server stops. The link must be closing, so that a session which is opened later gets no message. */
     void serverStops() {
-        QueuedSession queued = stoppable;
+        QueuedSession queued = queuedSession;
         if (queued != null) {
             queued.serverStops();
         }
+    }
+
+    boolean ignoresText() {
+        QueuedSession queued = queuedSession;
+        return queued != null && queued.ignoresText();
     }
 
     void receive(Part part) {
@@ -103,6 +108,7 @@ final class Receiver {
         } else if (fits) {
             link.close(Link.TRY_LATER, "too many large messages at once");
         } else {
+            links.logTooLarge(limit);
             link.close(TOO_LARGE, "a message may have " + limit + " bytes");
         }
         return true;

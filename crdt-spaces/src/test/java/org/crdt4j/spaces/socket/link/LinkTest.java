@@ -300,6 +300,34 @@ final class LinkTest {
         assertThrows(IllegalArgumentException.class, () -> new Origins(List.of("app.example.com")));
     }
 
+    @Test
+    void originsOfDesktopApplications_canBeListed_andPassOnlyThen() {
+        List<String> unusual = List.of("file://", "app://.", "app://-", "http://my_app:3000", "chrome-extension://abc");
+        for (String listed : unusual) {
+            Origins origins = new Origins(List.of(listed));
+            for (String page : unusual) {
+                assertEquals(page.equals(listed), origins.allow(from(page, "localhost:1234")), page);
+            }
+            assertFalse(origins.allow(from("null", "localhost:1234")));
+        }
+        assertFalse(Origins.isOwnPage(from("file://", "example.com"), "http://example.com:80"));
+        for (String invalid : List.of("null", "https://", "https://*.example.com", "file:///notes.html")) {
+            assertThrows(IllegalArgumentException.class, () -> new Origins(List.of(invalid)), invalid);
+        }
+    }
+
+    @Test
+    void namesBelowLocalhost_areTheUsersOwnMachine() {
+        Origins origins = new Origins(List.of());
+        assertTrue(origins.allow(from("http://app.localhost:3000", "127.0.0.1:1234")));
+        assertTrue(origins.allow(from("http://[::1]:3000", "sync.localhost")));
+        assertFalse(origins.allow(from("http://app.localhost:3000", "sync.example.com")));
+        for (String other :
+                List.of("http://localhost.example.org", "http://notlocalhost", "http://a.localhost@example.org")) {
+            assertFalse(origins.allow(from(other, "localhost:1234")), other);
+        }
+    }
+
     private static Handshake from(String origin, String host) {
         return Handshake.of("/", Map.of("origin", origin, "host", host), null);
     }
