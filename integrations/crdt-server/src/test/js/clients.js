@@ -2,9 +2,12 @@
 // The real providers for RealClients.java: each line of standard input is an expression, and gets a line with its result.
 import { createInterface } from 'node:readline'
 import { HocuspocusProvider, HocuspocusProviderWebsocket } from '@hocuspocus/provider'
+import { WebsocketProvider as Provider4 } from '@y/websocket'
+import * as Y14 from '@y/y'
 import 'fake-indexeddb/auto'
 import * as Hocuspocus2 from 'hocuspocus-provider-2'
 import * as Hocuspocus3 from 'hocuspocus-provider-3'
+import { hasContent, readVarString, readVarUint } from 'lib0/decoding'
 import WebSocket from 'ws'
 import { IndexeddbPersistence } from 'y-indexeddb'
 import { WebsocketProvider as Provider31 } from 'y-websocket'
@@ -40,18 +43,21 @@ process.on('uncaughtException', failure => thrown.push(failure.message))
 const hocuspocusByVersion = { 2: Hocuspocus2, 3: Hocuspocus3, 4: { HocuspocusProvider, HocuspocusProviderWebsocket } }
 
 // A page with any provider, on a socket of its own. Its events are the refusals and closes that its code hears of.
-const any = (kind, url, name, { token, headers, protocols, ...options } = {}) => {
+const any = (kind, url, name, { token, headers, protocols, doc = new Y.Doc(), ...options } = {}) => {
   class WebSocketPolyfill extends WebSocket {
     constructor (address, offered) {
       super(address, offered, { headers })
     }
   }
-  const doc = new Y.Doc()
   const events = []
   if (kind === 'y-websocket') {
     const params = token ? { token } : {}
     const provider = new Provider31(url, name, doc, { params, protocols, WebSocketPolyfill, disableBc: true, maxBackoffTime: 200 })
     provider.on('connection-close', event => events.push('closed: ' + event?.reason))
+    provider.messageHandlers[2] = (encoder, decoder) => {
+      readVarUint(decoder)
+      events.push('denied: ' + readVarString(decoder) + (hasContent(decoder) ? ', ' + readVarString(decoder) : ''))
+    }
     return page(doc, provider, events)
   }
   const library = hocuspocusByVersion[kind]
@@ -74,6 +80,9 @@ Object.assign(globalThis, {
   any,
   thrown,
   until,
+  Y,
+  Y14,
+  websocket14: (url, name, doc) => new Provider4(url, name, doc, { WebSocketPolyfill: WebSocket, disableBc: true }),
   localCopy: (name, doc) => new IndexeddbPersistence(name, doc),
   websocket (version, url, name, params = {}) {
     const doc = new Y.Doc()

@@ -209,17 +209,15 @@ final class SmallHeapTest {
         /** Returns the state vector of the server. */
         byte[] stateVector() throws InterruptedException {
             write(SYNC, 0, known);
-            ByteInput unusedAnswer = nextSync(1); // a state vector before it may be an older one
-            known = nextSync(0).octets();
-            return known;
-        }
-
-        private ByteInput nextSync(int step) throws InterruptedException {
-            ByteInput in;
-            do {
-                in = next();
-            } while (in.octet() != SYNC || in.octet() != step);
-            return in;
+            while (true) { // the last state vector before the answer is the current one
+                ByteInput in = next();
+                int step = in.octet() == SYNC ? in.octet() : -1;
+                if (step == 0) {
+                    known = in.octets();
+                } else if (step == 1) {
+                    return known;
+                }
+            }
         }
 
         /** Returns whether the update was stored. */

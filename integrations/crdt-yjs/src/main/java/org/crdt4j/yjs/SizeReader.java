@@ -49,6 +49,15 @@ final class SizeReader {
 
     UpdateSize read(byte[] update) {
         ByteInput in = new ByteInput(update);
+        readItems(in);
+        for (int sections = in.size(); sections > 0; sections--) {
+            readDeletes(in);
+        }
+        return new UpdateSize(update.length, decoded, inserted, split);
+    }
+
+    /** Passes over the first part of an update. Its deletions follow. */
+    void readItems(ByteInput in) {
         for (int sections = in.size(); sections > 0; sections--) {
             int count = in.count();
             client = in.number();
@@ -60,10 +69,6 @@ final class SizeReader {
                 readItem(in);
             }
         }
-        for (int sections = in.size(); sections > 0; sections--) {
-            readDeletes(in);
-        }
-        return new UpdateSize(update.length, decoded, inserted, split);
     }
 
     /** Returns the size of what the encoded document leaves out: clients that are only waited for, and waiting updates that repeat others. */

@@ -2,6 +2,7 @@
 package org.crdt4j.yjs;
 
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.yjs.wire.ByteInput;
 
 /**
  * Upper bounds for the heap that an update in version 1 of the format takes, in bytes. Its length says little about that: two bytes can stand
@@ -40,6 +41,15 @@ public record UpdateSize(int encoded, long decoded, long inserted, long split) {
     public static long ofDocument(YDocument document, byte[] encoded) {
         UpdateSize whole = of(encoded, document);
         return whole.decoded + whole.split + new SizeReader(document.store).readUnencoded(document.waitingDeletes());
+    }
+
+    /** Returns an update with only the deletions of another one, whose items it does not decode. */
+    public static byte[] deletionsOf(byte[] update) {
+        ByteInput in = new ByteInput(update);
+        new SizeReader(null).readItems(in);
+        byte[] deletions = new byte[1 + in.remaining()]; // its first byte says that it has no items
+        System.arraycopy(update, update.length - in.remaining(), deletions, 1, in.remaining());
+        return deletions;
     }
 
     /** {@return by how much the document can grow} */

@@ -25,6 +25,7 @@ final class Awareness {
     private final Map<YSession, Member> members = new HashMap<>();
     private final Map<Long, Departure> departed = new LinkedHashMap<>();
     private long departures;
+    private boolean hasIgnoredALargeState;
 
     /* The member is null if the client is connected to another node. */
     private record Entry(ClientState state, @Nullable Member member) {}
@@ -95,9 +96,15 @@ final class Awareness {
                 }
                 put(client, state, sender);
                 news.put(client, state);
+            } else {
+                hasIgnoredALargeState = true;
             }
         });
         return news;
+    }
+
+    boolean hasIgnoredALargeState() {
+        return hasIgnoredALargeState;
     }
 
     private boolean isNews(long client, ClientState state, Member sender, boolean isIntroduction) {
@@ -105,6 +112,7 @@ final class Awareness {
         if (state.isGone()) {
             return before != null && before.member == sender && state.isNewerThan(before.state);
         } else if (bytesOf(state) > maxBytes) {
+            hasIgnoredALargeState = true;
             return false;
         } else if (before == null) {
             Departure left = departed.get(client);

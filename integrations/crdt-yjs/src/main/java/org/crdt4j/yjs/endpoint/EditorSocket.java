@@ -75,6 +75,12 @@ final class EditorSocket implements QueuedSession {
         return shared != null ? shared.mayWrite() : single != null && single.document.mayWrite();
     }
 
+    /* Pages send a text or an empty message to keep a proxy from closing the socket. */
+    @Override
+    public boolean ignoresText() {
+        return true;
+    }
+
     @Override
     public boolean isSlow(byte[] message) {
         return shared != null ? shared.callsTheApplication(message) : single == null || isCustom(message);
@@ -104,6 +110,8 @@ final class EditorSocket implements QueuedSession {
     private @Nullable Task route(byte[] message) {
         if (!isReady(connection) && isStranger()) { // it could fill the heap with refusals
             connection.close(YSession.RECONNECT, "the refusals are not read");
+            return null;
+        } else if (message.length == 0) {
             return null;
         }
         try {

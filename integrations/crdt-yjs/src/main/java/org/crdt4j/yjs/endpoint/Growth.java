@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.UpdateSize;
+import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +23,35 @@ final class Growth {
     /* While the memory of all documents is used up, deletions may add this much by splitting items. That is enough for 1,500 keystrokes. */
     private static final int HEAP_FOR_MAKING_ROOM = 256 << 10;
 
-    private record Measurement(int encoded, long heap) {}
+    private record Measurement(int encoded, long heap) {
+
+        static final Measurement EMPTY = new Measurement(0, 0);
+
+        static Measurement of(YDocument document) {
+            byte[] encoded = document.encode();
+            return new Measurement(encoded.length, UpdateSize.ofDocument(document, encoded));
+        }
+    }
+
+    /**
+     * Whether there is room for an update.
+     *
+     * @param shortage what the document lacks; null if the update is taken
+     * @param deletionsFirst the deletions of the update, if only they make room for the rest of it
+     */
+    @SuppressWarnings("ArrayRecordComponent") // verdicts are not compared
+    record Verdict(@Nullable Shortage shortage, byte @Nullable [] deletionsFirst) {
+
+        static final Verdict FITS = new Verdict(null, null);
+
+        static Verdict refused(Shortage shortage) {
+            return new Verdict(shortage, null);
+        }
+    }
 
     private final ReplicatedYDocument document;
     private final YLimits limits;
+    private final WorkingMemory memory;
     private final BooleanSupplier hasMemory;
 
     /* the bytes that are accepted before the next measurement */
@@ -35,14 +62,11 @@ final class Growth {
 
     private final AtomicLong heapWithoutMemory = new AtomicLong();
 
-    Growth(ReplicatedYDocument document, YLimits limits, BooleanSupplier hasMemory) {
+    Growth(ReplicatedYDocument document, YLimits limits, WorkingMemory memory, BooleanSupplier hasMemory) {
         this.document = document;
         this.limits = limits;
+        this.memory = memory;
         this.hasMemory = hasMemory;
-    }
-
-    static boolean onlyDeletes(byte[] update) {
-        return new ByteInput(update).size() == 0;
     }
 
     /** Returns the size of an update. Only a large one is compared with the document, which takes its lock. */
@@ -56,26 +80,25 @@ final class Growth {
     }
 
     /**
-     * Returns what the document lacks for an update, or null if it has room. A full document still takes deletions, so that users can make
-     * room. The caller has taken the {@link WorkingMemory}, since this may decode the update.
+     * Decides whether the document takes an update, which it does whole or not at all. A full document still takes one that only deletes, or
+     * whose deletions make room for its insertions. The caller has taken the {@link WorkingMemory}, since this may decode the update.
      */
-    @Nullable
-    Shortage judge(byte[] update, UpdateSize size) {
+    Verdict judge(byte[] update, UpdateSize size) {
         int writers = new ByteInput(update).size();
         if (writers > MAX_WRITERS && isNews(update)) {
             throw new LimitExceededException("an update has edits of more than " + MAX_WRITERS + " clients");
         }
         if (size.growth() == 0) {
-            return null;
+            return Verdict.FITS;
         } else if (!hasMemory.getAsBoolean()) {
             boolean isAdmitted = writers > 0 ? !isNews(update) : admitsWithoutMemory(sizeInTheDocument(update));
-            return isAdmitted ? null : Shortage.SHARED_MEMORY;
+            return isAdmitted ? Verdict.FITS : Verdict.refused(Shortage.SHARED_MEMORY);
         }
         heapWithoutMemory.set(0);
         long fillable = limits.fillableHeapBytes();
         boolean fitsEncoded = allowance.addAndGet(-update.length) >= 0 || writers == 0;
         boolean fitsHeap = fits(heap.getAndAdd(size.growth()), size, fillable + fillable / TOLERANCE);
-        return fitsEncoded && fitsHeap ? null : shortageWhenMeasured(update, writers > 0);
+        return fitsEncoded && fitsHeap ? Verdict.FITS : judgeWhenMeasured(update, size, writers > 0);
     }
 
     private boolean isNews(byte[] update) {
@@ -97,35 +120,67 @@ final class Growth {
                 && (size.inserted() == 0 || before <= fillable);
     }
 
-    private @Nullable Shortage shortageWhenMeasured(byte[] update, boolean inserts) {
+    private Verdict judgeWhenMeasured(byte[] update, UpdateSize taken, boolean inserts) {
         UpdateSize size = sizeInTheDocument(update);
         if (size.growth() == 0 || !isNews(update)) {
-            return null;
+            return Verdict.FITS;
         }
-        Measurement before = document.read(present -> {
-            byte[] encoded = present.encode();
-            return new Measurement(encoded.length, UpdateSize.ofDocument(present, encoded));
-        });
-        Shortage shortage = null;
-        if (!fits(before.heap, size, limits.fillableHeapBytes())) {
-            shortage = Shortage.HEAP_BYTES;
-        } else if (inserts && !fitsEncoded(before.encoded, update)) {
-            shortage = Shortage.DOCUMENT_BYTES;
+        Measurement before = document.read(Measurement::of);
+        long added = inserts ? encodedGrowth(before, update) : 0;
+        Shortage inAnyDocument = shortage(Measurement.EMPTY, size, added);
+        Shortage shortage = shortage(before, size, added);
+        if (shortage == null) {
+            accept(before, size, added);
+            return Verdict.FITS;
         }
-        heap.set(before.heap + (shortage == null ? size.growth() : 0));
-        return shortage;
+        heap.set(before.heap);
+        if (inAnyDocument != null) {
+            return Verdict.refused(
+                    inAnyDocument == Shortage.HEAP_BYTES
+                            ? Shortage.EDIT_ABOVE_HEAP_BYTES
+                            : Shortage.EDIT_ABOVE_DOCUMENT_BYTES);
+        }
+        byte[] deletions = UpdateSize.deletionsOf(update);
+        UpdateSize ofDeletions = sizeInTheDocument(deletions);
+        if (!inserts || shortage(before, ofDeletions, 0) != null || !isNews(deletions)) {
+            return Verdict.refused(shortage);
+        }
+        Optional<Measurement> after =
+                memory.withCopy(taken, before.heap + ofDeletions.whileApplied(), () -> measureAfter(deletions));
+        if (after.isEmpty() || shortage(after.get(), size, added) != null) {
+            return Verdict.refused(after.isEmpty() ? Shortage.SHARED_MEMORY : shortage);
+        }
+        accept(after.get(), size, added);
+        return new Verdict(null, deletions);
     }
 
-    private boolean fitsEncoded(int before, byte[] update) {
+    /* What a deletion frees depends on how items merge, and on whether the document keeps deleted content. So it is tried on a copy. */
+    private Measurement measureAfter(byte[] deletions) {
+        YDocument copy = new YDocument();
+        copy.apply(document.read(YDocument::encode));
+        copy.apply(deletions);
+        return Measurement.of(copy);
+    }
+
+    /* A page with a local copy sends all of it, so only the unknown part of a large update counts. */
+    private long encodedGrowth(Measurement before, byte[] update) {
         int limit = limits.documentBytes();
-        long after = (long) before + update.length;
-        if (after > limit && update.length > limit / TOLERANCE) { // a page with a local copy sends all of it
-            after = (long) before + document.read(present -> present.unknownBytes(update));
+        boolean mayRepeat = (long) before.encoded + update.length > limit && update.length > limit / TOLERANCE;
+        return mayRepeat ? document.read(present -> present.unknownBytes(update)) : update.length;
+    }
+
+    private @Nullable Shortage shortage(Measurement before, UpdateSize size, long added) {
+        if (!fits(before.heap, size, limits.fillableHeapBytes())) {
+            return Shortage.HEAP_BYTES;
         }
-        if (after > limit) {
-            return false;
+        return added > 0 && before.encoded + added > limits.documentBytes() ? Shortage.DOCUMENT_BYTES : null;
+    }
+
+    private void accept(Measurement before, UpdateSize size, long added) {
+        int limit = limits.documentBytes();
+        heap.set(before.heap + size.growth());
+        if (added > 0) {
+            allowance.set(limit - before.encoded - added + limit / TOLERANCE);
         }
-        allowance.set(limit - after + limit / TOLERANCE);
-        return true;
     }
 }

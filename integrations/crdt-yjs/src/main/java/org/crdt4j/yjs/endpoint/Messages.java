@@ -69,6 +69,16 @@ final class Messages {
         return new ByteOutput().octet(DENIED).octet(0).string(reason).toBytes();
     }
 
+    /** Returns a denial with a second text. The handler of y-websocket reads only the reason, and that of a page may read on. */
+    static byte[] denied(String reason, String detail) {
+        return new ByteOutput()
+                .octet(DENIED)
+                .octet(0)
+                .string(reason)
+                .string(detail)
+                .toBytes();
+    }
+
     /** Lowers a state vector to these clocks, for a peer that lacks everything from there on. */
     static byte[] lower(byte[] stateVector, Map<Long, Integer> clocks) {
         Map<Long, Integer> lowered = clocksOf(stateVector);

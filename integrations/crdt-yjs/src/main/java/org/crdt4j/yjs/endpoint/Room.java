@@ -60,7 +60,7 @@ final class Room {
                 backend.named().onChange(change -> changed(change.change())); // first, so that no deletion is missed
         this.document = rooms.configured(backend.named()).untilDeleted();
         backend.begin();
-        this.growth = new Growth(document, rooms.limits, backend::hasRoom);
+        this.growth = new Growth(document, rooms.limits, rooms.memory, backend::hasRoom);
         this.others = backend.onPresence(this::takeFromOthers);
     }
 
@@ -147,11 +147,16 @@ final class Room {
         Map<Long, ClientState> stale = new HashMap<>();
         List<Awareness.Introduction> introductions = new ArrayList<>(0);
         Map<Long, ClientState> news;
+        boolean hasIgnoredAState;
         lock.lock();
         try {
             news = awareness.take(update, sender, stale, introductions::add);
+            hasIgnoredAState = awareness.hasIgnoredALargeState();
         } finally {
             lock.unlock();
+        }
+        if (hasIgnoredAState) {
+            rooms.logLargeAwareness(name);
         }
         introductions.forEach(first -> introduced(sender, first.client(), first.isKnown()));
         sendToBrowsers(news);

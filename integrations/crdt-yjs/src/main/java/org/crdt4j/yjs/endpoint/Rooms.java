@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.crdt4j.yjs.ReplicatedYDocument;
@@ -28,6 +30,8 @@ final class Rooms {
 
     /* This includes rooms that have been replaced under their name, until their last session has left. */
     private final Set<Room> open = ConcurrentHashMap.newKeySet();
+
+    private final AtomicBoolean hasLoggedLargeAwareness = new AtomicBoolean();
 
     Rooms(Function<String, DocumentBackend> backends, YLimits limits, LongSupplier nanoTime) {
         this.backends = backends;
@@ -113,6 +117,17 @@ final class Rooms {
 
     void renewPresence(long now) {
         open.forEach(room -> room.renewPresenceIfDue(now));
+    }
+
+    /** Logs that a state was ignored. A browser repeats its state with each move of the cursor, so only the first is logged. */
+    void logLargeAwareness(String name) {
+        if (!hasLoggedLargeAwareness.getAndSet(true)) {
+            YSession.LOGGER.log(
+                    Level.WARNING,
+                    () -> "others do not see the cursor of a user in the document '" + name
+                            + "', because its awareness does not fit into the awarenessBytes of YLimits, which are "
+                            + limits.awarenessBytes() + ". Further such states are not logged");
+        }
     }
 
     void closed(Room room) {

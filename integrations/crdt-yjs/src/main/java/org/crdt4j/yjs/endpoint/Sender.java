@@ -285,9 +285,10 @@ final class Sender {
         room.afterStoring(
                 0,
                 () -> execute(() -> {
+                    // A provider is "synced" with the answer, and may disconnect then. So it has to be asked first.
+                    writeSync(Messages.STATE_VECTOR, question);
                     writeSync(Messages.ANSWER, answer);
                     writeSync(Messages.UPDATE, update);
-                    writeSync(Messages.STATE_VECTOR, question);
                     isCatchingUp = false;
                     isSynchronised |= answer != null;
                     if (missing.acknowledgements > 0) {

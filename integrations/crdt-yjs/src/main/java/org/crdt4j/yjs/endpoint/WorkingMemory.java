@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.memory.Share;
 import org.crdt4j.yjs.UpdateSize;
@@ -29,6 +31,23 @@ final class WorkingMemory {
 
     void release(UpdateSize size) {
         share.release(bytesOf(size));
+    }
+
+    /**
+     * Lends the memory of an update that is not decoded yet to a copy of its document, and takes what the copy needs beyond it.
+     *
+     * @return the result of the trial, or empty if there is not enough memory now
+     */
+    <T> Optional<T> withCopy(UpdateSize taken, long copyBytes, Supplier<T> trial) {
+        long more = Math.max(0, Math.min(copyBytes, share.capacity()) - bytesOf(taken));
+        if (!share.tryTake(more)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(trial.get());
+        } finally {
+            share.release(more);
+        }
     }
 
     private static long bytesOf(UpdateSize size) {

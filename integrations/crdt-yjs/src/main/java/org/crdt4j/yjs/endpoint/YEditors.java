@@ -48,6 +48,11 @@ import org.jspecify.annotations.Nullable;
  * {@code {"crdt4j":"full","reason":"..."}}, or one with {@code "no-memory"} if other documents have the memory. The page keeps its edits, and the
  * server asks for them again. They are stored when {@code unsyncedChanges} is 0. A provider that may not write has the scope {@code readonly}.
  * In all these cases, y-websocket gets "permission denied" with the reason.
+ *
+ * <p>If the edit would not fit into an empty document either, the message with {@code "full"} also has
+ * {@code "detail":"this edit is too large"}. For y-websocket, that text follows the reason as a second string.
+ *
+ * <p>Text messages and empty messages are ignored, so a page can send them as heartbeats.
  */
 public final class YEditors implements SocketEndpoint, AutoCloseable {
 

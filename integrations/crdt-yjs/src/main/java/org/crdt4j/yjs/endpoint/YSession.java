@@ -70,6 +70,10 @@ public final class YSession implements AutoCloseable {
     /* The state vector of a Hocuspocus provider, until its SyncStep2. */
     private byte @Nullable [] countsFrom;
 
+    /* from the browser's first state vector until its first SyncStep2, which has all that it has sent before */
+    private @Nullable OfflineEdits offlineEdits;
+    private boolean hasAnswered;
+
     /* why the edits of this browser are refused, or null if there is room for them */
     private @Nullable Shortage shortage;
 
@@ -137,13 +141,13 @@ public final class YSession implements AutoCloseable {
 
     /**
      * Handles a binary message of the browser. One that is invalid or too large changes nothing and closes the connection. Edits for which the
-     * user has no right or the document no room are refused without closing it.
+     * user has no right or the document no room are refused without closing it. An empty message is a heartbeat, and is ignored.
      */
     public void receive(byte[] message) {
         int limit = room.rooms.limits.messageBytes();
         if (message.length > limit) {
             sender.close(TOO_LARGE, "the message has more than " + limit + " bytes");
-        } else {
+        } else if (message.length > 0) {
             ByteInput in = new ByteInput(message);
             received.execute(() -> guard(() -> take(in.number(), in)));
         }
@@ -224,13 +228,19 @@ public final class YSession implements AutoCloseable {
             return;
         }
         boolean isUrgent = !hasAsked && protocol == Protocol.Y_WEBSOCKET;
+        if (!hasAsked && !hasAnswered && stateVector.length > 1 && stateVector.length <= LONGEST_KEPT_REQUEST) {
+            offlineEdits = new OfflineEdits(stateVector);
+        }
+        // The edits that y-websocket sends before the first content are put off, and it has to send them before it is
+        // "synced".
+        boolean asks = protocol == Protocol.HOCUSPOCUS || room.backend.awaitsFirstContent();
         hasAsked = true;
         hasCopy = stateVector.length > 1;
         dueAcknowledgements = 1; // as the provider sets its count of unsynchronised changes
         countsFrom = protocol == Protocol.HOCUSPOCUS && stateVector.length <= LONGEST_KEPT_REQUEST ? stateVector : null;
         sender.sendWithBacklog(isUrgent, backlog -> {
             backlog.request = stateVector;
-            backlog.asks |= protocol == Protocol.HOCUSPOCUS;
+            backlog.asks |= asks;
         });
     }
 
@@ -249,6 +259,8 @@ public final class YSession implements AutoCloseable {
         Editor author = editor;
         if (isAnswer) {
             countsFrom = null;
+            offlineEdits = null;
+            hasAnswered = true;
         }
         if (room.backend.closeCode() != 0) {
             sender.closeWithRoom(room.backend.closeCode());
@@ -256,48 +268,58 @@ public final class YSession implements AutoCloseable {
             if (isAnswer && hasNothingNew(update)) {
                 acknowledge(update, true);
             } else {
-                deny(update, isAnswer, "this document is read-only");
+                deny(update, isAnswer, Messages.denied("this document is read-only"));
             }
         } else if (room.backend.awaitsFirstContent()) {
             putOff(update, isAnswer);
+        } else if (offlineEdits != null && offlineEdits.wouldBeOvertakenBy(update, room.document)) {
+            acknowledgeWithNextAnswer(update, isAnswer);
         } else if (!applyIfThereIsRoom(update, isAnswer, author)) {
-            deny(update, isAnswer, Objects.requireNonNull(shortage).reason());
+            deny(update, isAnswer, Objects.requireNonNull(shortage).denial());
         }
     }
 
     private boolean applyIfThereIsRoom(byte[] update, boolean isAnswer, Editor author) {
         if (shortage != null && !isAnswer) {
             sender.documentMayHaveRoom();
-            // An insertion could only wait for the refused update. It comes again with the next answer.
-            if (!Growth.onlyDeletes(update)) {
-                return false;
-            }
+            // It comes again with the next answer. A deletion waits too, since it may be half of a move.
+            return false;
         }
         WorkingMemory memory = room.rooms.memory;
         UpdateSize size = room.growth.sizeOf(update);
         if (!memory.take(size)) {
-            noteRefusal(update, isAnswer, size, memory.canHold(size) ? Shortage.SHARED_MEMORY : Shortage.HEAP_BYTES);
+            Shortage found = memory.canHold(size) ? Shortage.SHARED_MEMORY : Shortage.EDIT_ABOVE_HEAP_BYTES;
+            noteRefusal(update, isAnswer, size, found);
             return false;
         }
         try {
-            Shortage found = room.growth.judge(update, size);
+            Growth.Verdict verdict = room.growth.judge(update, size);
+            Shortage found = verdict.shortage();
             if (found != null) {
                 noteRefusal(update, isAnswer, size, found);
                 return false;
-            } else if (shortage != null && isAnswer) {
+            } else if (shortage != null) {
                 shortage = null;
                 sender.documentHasRoom();
             }
             if (protocol == Protocol.HOCUSPOCUS) { // the provider gets an acknowledgement instead
                 sender.expectOwnUpdate(update.length <= LONGEST_KEYSTROKE ? update : null);
             }
-            // This may call the application's listeners for the document.
-            ApplicationCode.run(() -> room.backend.apply(room.document, update, author.author));
+            byte[] deletions = verdict.deletionsFirst();
+            if (deletions != null) {
+                apply(deletions, author);
+            }
+            apply(update, author);
         } finally {
             memory.release(size);
         }
         acknowledge(update, isAnswer);
         return true;
+    }
+
+    /* This may call the application's listeners for the document. */
+    private void apply(byte[] update, Editor author) {
+        ApplicationCode.run(() -> room.backend.apply(room.document, update, author.author));
     }
 
     /* A page with a local copy sends all of it. Its answer to the state vector would be smaller. */
@@ -306,9 +328,6 @@ public final class YSession implements AutoCloseable {
     }
 
     private void noteRefusal(byte[] update, boolean isAnswer, UpdateSize size, Shortage found) {
-        if (shortage != null && !isAnswer) {
-            return;
-        }
         Shortage cause = !found.mayPass() && !isAnswer && isPartlyKnown(size) ? Shortage.REPEATED_CONTENT : found;
         sender.documentIsFull(
                 room.rooms.nanoTime.getAsLong() + Sender.RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length);
@@ -328,8 +347,12 @@ public final class YSession implements AutoCloseable {
 
     /* The browser keeps the update, and is asked for it when the document is loaded. */
     private void putOff(byte[] update, boolean isAnswer) {
-        dueAcknowledgements += isAnswer || !isCounted(update) ? 0 : 1;
+        acknowledgeWithNextAnswer(update, isAnswer);
         sender.askForEdits();
+    }
+
+    private void acknowledgeWithNextAnswer(byte[] update, boolean isAnswer) {
+        dueAcknowledgements += isAnswer || !isCounted(update) ? 0 : 1;
     }
 
     private boolean hasNothingNew(byte[] answer) {
@@ -364,12 +387,12 @@ public final class YSession implements AutoCloseable {
         }
     }
 
-    private void deny(byte[] update, boolean isAnswer, String reason) {
+    private void deny(byte[] update, boolean isAnswer, byte[] denial) {
         if (protocol == Protocol.HOCUSPOCUS) {
-            dueAcknowledgements += isAnswer || !isCounted(update) ? 0 : 1;
+            acknowledgeWithNextAnswer(update, isAnswer);
             sender.sendIfReady(Messages.status(false));
         } else {
-            sender.sendRefusal(Messages.denied(reason));
+            sender.sendRefusal(denial);
         }
     }
 

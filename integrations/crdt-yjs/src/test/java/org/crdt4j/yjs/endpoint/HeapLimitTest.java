@@ -21,6 +21,8 @@ final class HeapLimitTest {
     private static final int LIMIT = 2 << 20;
     private static final String PASTE = "x".repeat(50_000);
     static final String FULL = "{\"crdt4j\":\"full\",\"reason\":\"this document is full\"}";
+    static final String TOO_LARGE =
+            "{\"crdt4j\":\"full\",\"reason\":\"this document is full\",\"detail\":\"this edit is too large\"}";
 
     private final AtomicLong now = new AtomicLong();
     private final Replica replica = Replica.builder("dublin").open();
@@ -58,6 +60,7 @@ final class HeapLimitTest {
         int length = stored().length();
         assertTrue(length >= 5 * PASTE.length() && length < ann.text().length(), length + " characters");
         assertEquals(0, ann.read().closeCode);
+        assertEquals(List.of("read-write", FULL), ann.events);
 
         ann.document.text("notes").delete(0, 4 * PASTE.length());
         waitAMinute();
@@ -100,11 +103,11 @@ final class HeapLimitTest {
     @Test
     void pasteThatCanNeverFit_isReportedToThePageOnce() {
         ann.type("x".repeat(LIMIT));
-        assertEquals(List.of("read-write", FULL), ann.read().events);
+        assertEquals(List.of("read-write", TOO_LARGE), ann.read().events);
 
         ann.type("later");
         waitAMinute();
-        assertEquals(List.of("read-write", FULL), ann.read().events);
+        assertEquals(List.of("read-write", TOO_LARGE), ann.read().events);
         assertEquals("", stored());
     }
 
@@ -120,6 +123,6 @@ final class HeapLimitTest {
         ann.sync(Messages.UPDATE, copy.encode());
 
         waitAMinute();
-        assertEquals(List.of("read-write", FULL), ann.read().events);
+        assertEquals(List.of("read-write", TOO_LARGE), ann.read().events);
     }
 }

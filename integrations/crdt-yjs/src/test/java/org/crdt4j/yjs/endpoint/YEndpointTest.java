@@ -174,7 +174,7 @@ final class YEndpointTest {
         ann.type("Hello");
         assertCloses(YSession.INVALID, new byte[] {0, 2, 3, (byte) 200, 1, 1});
         assertCloses(YSession.INVALID, new byte[] {0, 9, 0});
-        assertCloses(YSession.INVALID, new byte[0]);
+        assertCloses(YSession.INVALID, new byte[] {0});
         assertCloses(YSession.INVALID, presence(7, "{\"name\""));
         assertCloses(YSession.TOO_LARGE, new byte[20_000]);
         YDocument large = new YDocument();
@@ -183,6 +183,14 @@ final class YEndpointTest {
         ann.type("!");
         assertEquals("Hello!", onServer());
         assertEquals(1, endpoint.sessions(PAGE));
+    }
+
+    @Test
+    void emptyMessage_isAHeartbeat() {
+        Browser ann = open(YAccess.WRITE);
+        ann.session().receive(new byte[0]);
+        ann.type("Hello");
+        assertEquals("Hello", onServer());
     }
 
     private static byte[] presence(long client, String state) {
