@@ -1,4 +1,5 @@
 import { EditorView, placeholder } from '@codemirror/view'
+import { hasContent, readVarString } from 'lib0/decoding'
 import { yCollab } from 'y-codemirror.next'
 import { readAuthMessage } from 'y-protocols/auth'
 import { WebsocketProvider, messageAuth } from 'y-websocket'
@@ -19,7 +20,8 @@ const refuse = reason => { refusal = reason; show() }
 provider.on('status', () => show(provider.wsconnected ? 'loading' : 'not connected'))
 provider.on('sync', isSynced => show(isSynced ? 'connected' : 'not connected'))
 provider.on('connection-close', event => { if (event?.code === 1009 || event?.code >= 4400) refuse(event.reason) })
-provider.messageHandlers[messageAuth] = (encoder, decoder) => readAuthMessage(decoder, ydoc, (doc, reason) => refuse(reason))
+provider.messageHandlers[messageAuth] = (encoder, decoder) =>
+  readAuthMessage(decoder, ydoc, (doc, reason) => refuse(hasContent(decoder) ? readVarString(decoder) : reason))
 
 // The page "Collaborative editors" shows the lines above. This one is for CodeMirrorInBrowserTest.
 Object.assign(window, { provider, view })

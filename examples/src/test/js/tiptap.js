@@ -6,6 +6,7 @@ import Collaboration from '@tiptap/extension-collaboration'
 import Document from '@tiptap/extension-document'
 import Paragraph from '@tiptap/extension-paragraph'
 import Text from '@tiptap/extension-text'
+import { yUndoPluginKey } from '@tiptap/y-tiptap'
 import { IndexeddbPersistence } from 'y-indexeddb'
 import * as Y from 'yjs'
 
@@ -24,11 +25,13 @@ window.editor = new Editor({
   extensions: [Document, Paragraph, Text, Collaboration.configure({ document: ydoc })]
 })
 
-// The page "Collaborative editors" shows the lines below.
+// The page "Collaborative editors" shows the next two blocks.
 const notice = document.body.appendChild(document.createElement('p'))
 notice.style.cssText = 'position: fixed; bottom: 0; background: white'
 provider.on('stateless', ({ payload }) => {
-  if (payload.startsWith('{"crdt4j":')) notice.textContent = `Not saved: ${JSON.parse(payload).reason}`
+  if (!payload.startsWith('{"crdt4j":')) return
+  const { reason, detail } = JSON.parse(payload)
+  notice.textContent = `Not saved: ${detail ?? reason}`
 })
 provider.on('unsyncedChanges', () => { if (!provider.hasUnsyncedChanges) notice.textContent = '' })
 provider.on('authenticated', () => {
@@ -39,3 +42,12 @@ provider.on('authenticated', () => {
 })
 provider.on('authenticationFailed', ({ reason }) => { notice.textContent = `Not saved: ${reason}` })
 provider.on('close', ({ event }) => { notice.textContent = `Not connected. ${event.reason}` })
+
+function saveAgain () {
+  yUndoPluginKey.getState(editor.state).undoManager.clear()
+  Y.tryGc(Y.createDeleteSetFromStructStore(ydoc.store), ydoc.store, ydoc.gcFilter)
+  provider.forceSync()
+}
+
+// This line is for TiptapInBrowserTest.
+Object.assign(window, { notice, saveAgain })

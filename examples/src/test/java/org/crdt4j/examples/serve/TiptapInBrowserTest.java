@@ -98,6 +98,32 @@ final class TiptapInBrowserTest {
         assertEquals("<paragraph>" + upper + "</paragraph><paragraph>" + lower + "</paragraph>", stored());
     }
 
+    @Test
+    void pageWithAPasteThatIsTooLarge_losesNoStoredText_andRecoversAsTheManualSays() throws Exception {
+        startApplication(Files.readString(PageBundles.build("tiptap.js").resolve("bundle.js")));
+        importPage();
+        startServer("--max-document=100000");
+        ann = window("ann");
+        bob = window("bob");
+        ann.evaluate("editor.commands.insertContentAt(2, 'x'.repeat(200_000))");
+        ann.await("notice.textContent === 'Not saved: this edit is too large'");
+        ann.evaluate("editor.commands.deleteRange({ from: 1, to: 2 })");
+        ann.evaluate("editor.commands.insertContentAt(" + END + ", 'A')");
+        ann.evaluate("saveAgain(); provider.setAwarenessField('hasTried', true)");
+        bob.await("[...provider.awareness.getStates().values()].some(state => state.hasTried)");
+        assertEquals("A|B", bob.evaluate(TEXT));
+        assertEquals("Not saved: this edit is too large", ann.evaluate("notice.textContent"));
+
+        ann.evaluate("editor.commands.deleteRange({ from: 1, to: 200_001 }); saveAgain()");
+        ann.await(SAVED + " && notice.textContent === ''");
+        bob.await(TEXT + " === '|BA'");
+
+        ann.reload();
+        ann.await("copy.synced && " + SAVED);
+        ann.evaluate("editor.commands.insertContentAt(1, 'C')");
+        bob.await(TEXT + " === 'C|BA'");
+    }
+
     private void type(int count) throws Exception {
         for (int end = words + count; words < end; words++) {
             ann.press("-a" + words);
@@ -148,7 +174,7 @@ final class TiptapInBrowserTest {
     }
 
     /* at first on a free port, then on the same */
-    private void startServer() throws IOException {
+    private void startServer(String... options) throws IOException {
         ProcessBuilder command = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -160,6 +186,7 @@ final class TiptapInBrowserTest {
                 "--jdbc=" + database(),
                 "--port=" + address.substring(address.lastIndexOf(':') + 1),
                 "--access=" + application + "/access");
+        command.command().addAll(List.of(options));
         server = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         opened.push(server::destroyForcibly);
         String line = server.inputReader(UTF_8).readLine();

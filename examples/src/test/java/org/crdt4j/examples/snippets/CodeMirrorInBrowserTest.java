@@ -21,6 +21,7 @@ import org.crdt4j.server.YServer;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.endpoint.YGrant;
+import org.crdt4j.yjs.endpoint.YLimits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -138,6 +139,19 @@ final class CodeMirrorInBrowserTest {
         ann.await("document.body.innerText.includes('Not saved: this document is read-only')");
         ann.evaluate("view.dispatch({ changes: { from: 0, insert: '\\n'.repeat(200) } })");
         ann.await("document.querySelector('body > p').getBoundingClientRect().bottom <= innerHeight");
+    }
+
+    @Test
+    void pageSaysThatAPasteIsTooLarge() throws Exception {
+        notes.update(document -> document.text("codemirror").insert(0, "|"));
+        YServer server = YServer.builder(dublin)
+                .origins("*")
+                .limits(YLimits.defaults().withDocumentBytes(1_000))
+                .start();
+        opened.push(server);
+        ann = window("ann", server.port());
+        ann.evaluate("view.dispatch({ changes: { from: 0, insert: 'x'.repeat(2_000) } })");
+        ann.await("document.body.innerText.includes('Not saved: this edit is too large')");
     }
 
     /** A server in a process of its own. Its arguments are the file and the port; it prints the port. */
