@@ -156,6 +156,18 @@ final class MessageReader implements WireInput {
     }
 
     @Override
+    public @Nullable Object readKeyOrMark() {
+        if (bytes.peek() != Tag.MARK) {
+            return readKey();
+        }
+        bytes.skip(1);
+        if (bytes.read() != 0) {
+            throw WireInput.corrupt("the mark of a later format with a content");
+        }
+        return null;
+    }
+
+    @Override
     public <T> T keepingUnknownValues(Supplier<T> part) {
         return values().keepingUnknown(part);
     }

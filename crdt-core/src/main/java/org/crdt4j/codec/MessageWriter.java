@@ -140,6 +140,12 @@ final class MessageWriter implements WireOutput {
     }
 
     @Override
+    public void writeMark() {
+        bytes.write(Tag.MARK);
+        bytes.write(0);
+    }
+
+    @Override
     public void writeBytes(byte[] content) {
         bytes.writeCounted(content);
     }

@@ -66,6 +66,9 @@ final class Tag {
     static final int CURRENCY = 55;
     static final int LOCALE = 56;
 
+    /* No value has this tag. With the length 0, it marks a later format in the place of a key. */
+    static final int MARK = 57;
+
     static final int SHORT_TEXT = 0x80;
 
     private Tag() {}

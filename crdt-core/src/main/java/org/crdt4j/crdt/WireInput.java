@@ -6,6 +6,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the parts of one message in the order in which they were written. Every method refuses truncated, damaged or excessive input with a
@@ -101,6 +102,12 @@ public interface WireInput {
      * @return the value, which has its own {@code equals}
      */
     Object readKey();
+
+    /** Reads a key, or returns null after the {@linkplain WireOutput#writeMark mark} that stands in its place. */
+    @InternalApi
+    default @Nullable Object readKeyOrMark() {
+        return readKey();
+    }
 
     /**
      * Reads a byte array, limited by the size of the message.

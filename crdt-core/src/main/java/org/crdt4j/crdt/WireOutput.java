@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 
@@ -74,6 +75,15 @@ public interface WireOutput {
      * @throws IllegalArgumentException if its class is not registered or does not define {@code equals}
      */
     void writeKey(Object key);
+
+    /**
+     * Writes, in the place of a key, a mark that a later format follows. Releases up to 0.8.0 take it for a value of an unknown kind, so they keep
+     * the object as bytes instead of refusing the message as damaged. {@link WireInput#readKeyOrMark} reads it.
+     */
+    @InternalApi
+    default void writeMark() {
+        throw new UnsupportedOperationException("this output cannot write the mark of a later format");
+    }
 
     /**
      * Returns the bytes that {@link #writeKey} would write, which give a deterministic order to keys that have no other.

@@ -34,7 +34,10 @@ final class FormReader implements WireInput {
 
     @Override
     public Object readValue() {
-        Object value = readNullable();
+        return required(readNullable());
+    }
+
+    private static Object required(@Nullable Object value) {
         if (value == null) {
             throw WireInput.corrupt("null in place of a value");
         }
@@ -42,7 +45,10 @@ final class FormReader implements WireInput {
     }
 
     private @Nullable Object readNullable() {
-        int kind = Math.toIntExact(in.readCount());
+        return readNullable(Math.toIntExact(in.readCount()));
+    }
+
+    private @Nullable Object readNullable(int kind) {
         if (kind == FormWriter.SCALAR) {
             return in.readValue();
         } else if (kind == FormWriter.NULL) {
@@ -92,6 +98,12 @@ final class FormReader implements WireInput {
     @Override
     public Object readKey() {
         return readValue();
+    }
+
+    @Override
+    public @Nullable Object readKeyOrMark() {
+        int kind = Math.toIntExact(in.readCount());
+        return kind == FormWriter.MARK ? null : required(readNullable(kind));
     }
 
     @Override

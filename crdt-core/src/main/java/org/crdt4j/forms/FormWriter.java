@@ -41,6 +41,7 @@ final class FormWriter implements WireOutput {
     static final int SET = 5;
     static final int MAP = 6;
     static final int WITH_RENAMES = 7;
+    static final int MARK = 8;
     static final int FIRST_OF_TABLE = 16;
 
     private static final int MAX_DEPTH = 128;
@@ -161,6 +162,11 @@ final class FormWriter implements WireOutput {
     @Override
     public void writeKey(Object key) {
         writeValue(key);
+    }
+
+    @Override
+    public void writeMark() {
+        out.writeCount(MARK);
     }
 
     /* No reader depends on the order of keys, so those without bytes keep the order that they have. */

@@ -158,6 +158,11 @@ public record IdentityChange(Codec codec, UnaryOperator<ReplicaId> change) {
         }
 
         @Override
+        public void writeMark() {
+            out.writeMark();
+        }
+
+        @Override
         public void writeBytes(byte[] content) {
             out.writeBytes(content);
         }

@@ -162,6 +162,12 @@ public record EventWatch<D>(
         }
 
         @Override
+        public @Nullable Object readKeyOrMark() {
+            Object key = in.readKeyOrMark();
+            return key == null ? null : measured(key);
+        }
+
+        @Override
         public byte[] readBytes() {
             return measured(in.readBytes());
         }
