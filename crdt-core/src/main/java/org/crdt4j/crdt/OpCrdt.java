@@ -84,6 +84,10 @@ public interface OpCrdt<O, S extends Delta<S>, C> {
         return isInEffect(new Dot(author, 1));
     }
 
+    /** Learns which replica tags the operations that this object prepares. An application that tags them itself does not call this. */
+    @InternalApi
+    default void prepareAs(ReplicaId author) {}
+
     /** Returns a time that the tag of the next operation has to follow, for a type that orders its operations by their tags alone. */
     @InternalApi
     default HybridTimestamp latestTime() {

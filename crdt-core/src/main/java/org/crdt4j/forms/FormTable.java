@@ -102,6 +102,7 @@ import org.crdt4j.sketch.BloomFilter;
 import org.crdt4j.sketch.DistinctCount;
 import org.crdt4j.sketch.Marks;
 import org.crdt4j.tree.MovableTree;
+import org.crdt4j.tree.OrderedMove;
 import org.crdt4j.tree.TreeOperation;
 import org.crdt4j.tree.TreeState;
 
@@ -267,7 +268,9 @@ final class FormTable {
             // The collections in decoded values
             new Row(ReadOnlyList.class, Formats.<List<Object>>writtenAs(Collections::unmodifiableList)),
             new Row(ReadOnlySet.class, Formats.<Set<Object>>writtenAs(Collections::unmodifiableSet)),
-            new Row(ReadOnlyMap.class, Formats.<Map<Object, Object>>writtenAs(Collections::unmodifiableMap)));
+            new Row(ReadOnlyMap.class, Formats.<Map<Object, Object>>writtenAs(Collections::unmodifiableMap)),
+            // Since 0.9.0
+            new Row(OrderedMove.class, TreeOperation.format()));
 
     private static final PerClass<Integer> NUMBERS = new PerClass<>() {
         @Override

@@ -57,6 +57,7 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
 
     Generation(T object, ReplicaId replica) {
         this.object = object;
+        object.prepareAs(replica);
         /* the replica provides the times, and has already refused those too far in the future */
         this.delivery = new CausalDelivery<>(replica, new HybridClock(Clocks.EPOCH));
     }

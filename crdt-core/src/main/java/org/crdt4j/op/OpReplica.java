@@ -100,6 +100,7 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> implements Serializab
         this.object = type.create();
         this.delivery = delivery;
         this.encoding = new OpEncoding<>(type, codec);
+        object.prepareAs(delivery.replica());
     }
 
     /**
@@ -127,6 +128,7 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> implements Serializab
         this.object = Objects.requireNonNull(object, "object");
         this.delivery = Objects.requireNonNull(delivery, "delivery");
         this.encoding = encoding;
+        object.prepareAs(delivery.replica());
     }
 
     private static <O> CausalDelivery<O> newDelivery() {

@@ -2,12 +2,9 @@
 package org.crdt4j.tree;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
-import org.crdt4j.internal.Collisions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +20,8 @@ record BaseTree<N, V>(List<Entry<N, V>> entries, int tops) {
     }
 
     /** A node and the number of its children, which follow it. */
-    record Entry<N, V>(N id, @Nullable V name, int children) {}
+    record Entry<N, V>(
+            N id, @Nullable V name, int children, @Nullable StoredOrder<N> order) {}
 
     static <N, V> BaseTree<N, V> empty() {
         return new BaseTree<>(List.of(), 0);
@@ -33,7 +31,11 @@ record BaseTree<N, V>(List<Entry<N, V>> entries, int tops) {
     static <N, V> BaseTree<N, V> checked(List<Entry<N, V>> entries, int tops) {
         checkShape(entries, tops);
         checkIds(entries);
-        return new BaseTree<>(entries, tops);
+        BaseTree<N, V> tree = new BaseTree<>(entries, tops);
+        if (entries.stream().anyMatch(entry -> entry.order != null)) {
+            BaseTrees.checkOrder(tree);
+        }
+        return tree;
     }
 
     void write(WireOutput out) {
@@ -44,6 +46,11 @@ record BaseTree<N, V>(List<Entry<N, V>> entries, int tops) {
 
     static <N, V> void write(List<Entry<N, V>> entries, WireOutput out) {
         for (Entry<N, V> entry : entries) {
+            StoredOrder<N> order = entry.order;
+            if (order != null) {
+                out.writeMark();
+                order.write(out);
+            }
             out.writeKey(entry.id);
             V name = entry.name;
             out.writeCount(name == null ? 0 : 1);
@@ -65,9 +72,11 @@ record BaseTree<N, V>(List<Entry<N, V>> entries, int tops) {
 
     @SuppressWarnings("unchecked")
     private static <N, V> Entry<N, V> entry(WireInput in, int following) {
-        N id = (N) in.readKey();
+        N first = (N) in.readKeyOrMark();
+        StoredOrder<N> order = first == null ? StoredOrder.read(in) : null;
+        N id = first == null ? Ids.read(in) : first;
         V name = in.readFlag() ? (V) in.readValue() : null;
-        return new Entry<>(id, name, count(in.readCount(), following));
+        return new Entry<>(id, name, count(in.readCount(), following), order);
     }
 
     static int count(long count, int most) {
@@ -95,10 +104,6 @@ record BaseTree<N, V>(List<Entry<N, V>> entries, int tops) {
     private static <N> void checkIds(List<? extends Entry<N, ?>> entries) {
         List<N> ids = new ArrayList<>(entries.size());
         entries.forEach(entry -> ids.add(entry.id()));
-        Collisions.check(ids);
-        Set<N> distinct = new HashSet<>(ids);
-        if (distinct.size() < ids.size()) {
-            throw WireInput.corrupt("a tree with one node in two places");
-        }
+        Ids.checkDistinct(ids);
     }
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.crdt4j.tree.ChildOrder.SortKey;
 import org.jspecify.annotations.Nullable;
 
 /** Anything that can have children: a node, the root of the tree, the trash. */
@@ -13,6 +15,10 @@ class Branch<N, V> {
     @Nullable
     Node<N, V> last;
 
+    /** The children by their positions; null until a node is put here with a position. */
+    @Nullable
+    ChildOrder<N, V> ordered;
+
     /** The number of nodes below; only valid while the forest counts them. */
     int below;
 
@@ -23,6 +29,9 @@ class Branch<N, V> {
     }
 
     int countChildren() {
+        if (ordered != null) {
+            return ordered.size();
+        }
         int count = 0;
         for (Node<N, V> child = first; child != null; child = child.next) {
             count++;
@@ -30,8 +39,9 @@ class Branch<N, V> {
         return count;
     }
 
-    /* inserts a node before a child, or at the end */
-    void insert(Node<N, V> node, @Nullable Node<N, V> before) {
+    /** Inserts a node at its key if the children are ordered, and otherwise before a child or at the end. */
+    void insert(Node<N, V> node, @Nullable Node<N, V> next) {
+        Node<N, V> before = ordered == null ? next : ordered.add(Objects.requireNonNull(node.key()), node);
         Node<N, V> after = before == null ? last : before.previous;
         node.parent = this;
         node.previous = after;
@@ -49,6 +59,9 @@ class Branch<N, V> {
     }
 
     void remove(Node<N, V> node) {
+        if (ordered != null) {
+            ordered.remove(Objects.requireNonNull(node.key()));
+        }
         if (node.previous == null) {
             first = node.next;
         } else {
@@ -68,7 +81,20 @@ class Branch<N, V> {
     record Before<N, V>(
             @Nullable Branch<N, V> parent,
             @Nullable V name,
-            @Nullable SiblingOrder order) {}
+            @Nullable SiblingOrder<N> order,
+            @Nullable SortKey<N> key) {
+
+        static <N, V> Before<N, V> of(Node<N, V> node) {
+            return new Before<>(node.parent, node.name, node.order, node.key());
+        }
+
+        /** Returns whether this node followed a sibling. */
+        boolean isAfter(Before<N, V> sibling) {
+            return (key == null || sibling.key == null)
+                    ? SiblingOrder.isAfter(order, sibling.order)
+                    : key.compareTo(sibling.key) > 0;
+        }
+    }
 
     /** A node; without a parent, only the id of a node that is not in the tree. */
     static final class Node<N, V> extends Branch<N, V> {
@@ -88,7 +114,7 @@ class Branch<N, V> {
         Node<N, V> next;
 
         @Nullable
-        SiblingOrder order;
+        SiblingOrder<N> order;
 
         int references;
 
@@ -97,6 +123,12 @@ class Branch<N, V> {
 
         Node(N id) {
             this.id = id;
+        }
+
+        /** Returns its key; null unless it is one of ordered children. */
+        @Nullable
+        SortKey<N> key() {
+            return order == null ? null : order.key;
         }
     }
 }

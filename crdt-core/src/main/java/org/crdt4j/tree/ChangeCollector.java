@@ -3,9 +3,12 @@ package org.crdt4j.tree;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.tree.Branch.Before;
 import org.crdt4j.tree.Branch.Node;
@@ -37,7 +40,7 @@ final class ChangeCollector<N, V> {
     /** Notes the state of a node before it changes. */
     void note(Node<N, V> node) {
         if (node.noted == null) {
-            node.noted = new Before<>(node.parent, node.name, node.order);
+            node.noted = Before.of(node);
             noted.add(node);
         }
     }
@@ -67,6 +70,7 @@ final class ChangeCollector<N, V> {
         boolean isSame = before != null
                 && before.parent() == node.parent
                 && before.order() == node.order
+                && Objects.equals(before.key(), node.key())
                 && Contents.areSame(before.name(), node.name);
         if (isSame) {
             node.noted = null;
@@ -84,7 +88,7 @@ final class ChangeCollector<N, V> {
     }
 
     private boolean isReordered(Node<N, V> node) {
-        if (orderBefore(node) == node.order) {
+        if (isAtSamePlace(node) && node.key() == null && before(node).key() == null) {
             return false;
         }
         if (!reordered.containsKey(node)) {
@@ -109,31 +113,48 @@ final class ChangeCollector<N, V> {
         return run;
     }
 
-    /* a node is reordered if one to its left was after it, or one to its right was before it */
+    /* A node that the same operation has placed as before was only passed by the others. But a late operation can change the order of the anchors,
+     * so such nodes are still compared with each other. */
     private void findReordered(List<Node<N, V>> run) {
-        SiblingOrder latest = null;
-        for (Node<N, V> each : run) {
-            boolean isPassed = SiblingOrder.isAfter(latest, orderBefore(each));
-            reordered.put(each, isPassed);
-            latest = isPassed ? latest : orderBefore(each);
-        }
-        SiblingOrder earliest = null;
-        for (int index = run.size() - 1; index >= 0; index--) {
-            Node<N, V> each = run.get(index);
-            if (SiblingOrder.isAfter(orderBefore(each), earliest)) {
-                reordered.put(each, true);
+        Set<Node<N, V>> amongAll = outOfOrder(run);
+        Set<Node<N, V>> amongUnmoved =
+                outOfOrder(run.stream().filter(this::isAtSamePlace).toList());
+        run.forEach(each -> reordered.put(each, (isAtSamePlace(each) ? amongUnmoved : amongAll).contains(each)));
+    }
+
+    /* a node is out of order if one to its left was after it, or one to its right was before it */
+    private Set<Node<N, V>> outOfOrder(List<Node<N, V>> siblings) {
+        Set<Node<N, V>> found = new HashSet<>();
+        Before<N, V> latest = null;
+        for (Node<N, V> each : siblings) {
+            if (latest != null && latest.isAfter(before(each))) {
+                found.add(each);
             } else {
-                earliest = orderBefore(each);
+                latest = before(each);
             }
         }
+        Before<N, V> earliest = null;
+        for (int index = siblings.size() - 1; index >= 0; index--) {
+            Node<N, V> each = siblings.get(index);
+            if (earliest != null && before(each).isAfter(earliest)) {
+                found.add(each);
+            } else {
+                earliest = before(each);
+            }
+        }
+        return found;
     }
 
     private @Nullable Branch<N, V> parentBefore(Node<N, V> node) {
         return node.noted == null ? node.parent : node.noted.parent();
     }
 
-    private @Nullable SiblingOrder orderBefore(Node<N, V> node) {
-        return node.noted == null ? node.order : node.noted.order();
+    private Before<N, V> before(Node<N, V> node) {
+        return node.noted == null ? Before.of(node) : node.noted;
+    }
+
+    private boolean isAtSamePlace(Node<N, V> node) {
+        return node.noted == null || node.noted.order() == node.order;
     }
 
     private boolean wasVisibleOrRoot(@Nullable Branch<N, V> branch) {

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.crdt4j.tree.Branch.Before;
 import org.crdt4j.tree.Branch.Node;
+import org.crdt4j.tree.ChildOrder.SortKey;
 import org.crdt4j.tree.TreeOperation.Move;
 import org.crdt4j.tree.TreeOperation.Rename;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +23,16 @@ final class Forest<N, V> {
      *
      * A step appends the node to the children of the new parent, so children are in the order of the steps that placed them, and queries
      * need not sort. When a step is undone, the children of both parents are the same as when it was done. The next sibling is then at its
-     * old place, so one pointer is enough to insert the node before it. */
+     * old place, so one pointer is enough to insert the node before it.
+     *
+     * The first step that brings a position to a parent orders its children: those that it has become anchors, and from then on each child
+     * is inserted at its key. */
 
     private final Branch<N, V> root = new Branch<>();
     private final Branch<N, V> trash = new Branch<>();
     private final Map<N, Node<N, V>> nodes = new HashMap<>();
     private long ranks;
+    private int orderedParents;
     /* counting adds O(depth) to each move, so it only starts when the size is first needed */
     private boolean isCounting;
     private @Nullable ChangeCollector<N, V> changes;
@@ -41,12 +45,13 @@ final class Forest<N, V> {
         private final @Nullable Branch<N, V> target;
         private final @Nullable V name;
         private boolean isDone;
-        private final SiblingOrder order;
+        private final SiblingOrder<N> order;
         private boolean isPlaced;
         private @Nullable V oldName;
         private @Nullable Branch<N, V> oldParent;
         private @Nullable Node<N, V> oldNext;
-        private @Nullable SiblingOrder oldOrder;
+        private @Nullable SiblingOrder<N> oldOrder;
+        private @Nullable Anchoring<N> anchoring;
 
         private Step(LoggedOperation<N, V> logged, Node<N, V> node, @Nullable Branch<N, V> target, @Nullable V name) {
             this.logged = logged;
@@ -61,29 +66,27 @@ final class Forest<N, V> {
         }
     }
 
-    Forest() {}
+    /**
+     * What a step has done to the anchors of its target.
+     *
+     * @param isFirst whether the children were not ordered before
+     */
+    private record Anchoring<N>(boolean isFirst, List<N> added) {}
 
-    /** Creates the nodes as they were before the log. */
-    Forest(BaseTree<N, V> base) {
-        Deque<Branch<N, V>> path = new ArrayDeque<>();
-        Deque<Integer> left = new ArrayDeque<>();
-        int tops = base.tops();
-        for (BaseTree.Entry<N, V> entry : base.entries()) {
-            while (!left.isEmpty() && left.element() == 0) {
-                left.pop();
-                path.pop();
-            }
-            Branch<N, V> parent = path.isEmpty() ? (tops-- > 0 ? root : trash) : path.element();
-            Node<N, V> node = nodeOf(entry.id());
-            node.name = entry.name();
-            node.order = SiblingOrder.before(++ranks);
-            parent.insert(node, null);
-            if (!left.isEmpty()) {
-                left.push(left.pop() - 1);
-            }
-            path.push(node);
-            left.push(entry.children());
-        }
+    /** Adds a node as it was before the log, without a parent yet. */
+    Node<N, V> addBeforeLog(N id, @Nullable V name) {
+        Node<N, V> node = nodeOf(id);
+        node.name = name;
+        node.order = SiblingOrder.before(++ranks);
+        return node;
+    }
+
+    /** Makes a branch without children an ordered one. */
+    void orderBeforeLog(Branch<N, V> branch, List<N> anchors) {
+        ChildOrder<N, V> ordered = new ChildOrder<>();
+        ordered.addAnchors(anchors, new ArrayList<>());
+        branch.ordered = ordered;
+        orderedParents++;
     }
 
     /** Sets where the changes of nodes are noted, or null to stop. */
@@ -93,6 +96,10 @@ final class Forest<N, V> {
 
     Branch<N, V> root() {
         return root;
+    }
+
+    Branch<N, V> trash() {
+        return trash;
     }
 
     @Nullable
@@ -131,7 +138,8 @@ final class Forest<N, V> {
         TreeOperation<N, V> operation = logged.operation();
         Node<N, V> node = nodeOf(operation.node());
         node.references++;
-        if (operation instanceof Move<N, V> move) {
+        Move<N, V> move = OrderedMove.moveOf(operation);
+        if (move != null) {
             Branch<N, V> target =
                     move.parent().isEmpty() ? root : nodeOf(move.parent().get());
             if (target instanceof Node<N, V> parent) {
@@ -145,48 +153,113 @@ final class Forest<N, V> {
     }
 
     private boolean isPossible(Step<N, V> step) {
-        if (!(step.logged.operation() instanceof Move)) {
-            return step.node.parent != null;
-        }
-        boolean hasTarget = !(step.target instanceof Node<N, V> parent) || parent.parent != null;
-        return hasTarget && !isWithin(step.target, step.node);
+        return (step.target == null || step.target == trash)
+                ? step.node.parent != null
+                : exists(step.target) && !isWithin(step.target, step.node);
     }
 
-    /** Does a step after all earlier ones. It has no effect if it would create a cycle or if a node that it needs does not exist. */
+    private static <N, V> boolean exists(Branch<N, V> branch) {
+        return !(branch instanceof Node<N, V> node) || node.parent != null;
+    }
+
+    /** Does a step after all earlier ones. It moves nothing if it would create a cycle or if a node that it needs does not exist. */
     void apply(Step<N, V> step) {
+        Node<N, V> node = step.node;
+        Branch<N, V> target = step.target;
         step.isDone = isPossible(step);
+        step.isPlaced = target != null && target != node.parent;
+        step.order.key = null;
+        if (target != null && step.logged.operation() instanceof OrderedMove<N, V> move && exists(target)) {
+            /* The anchors stay even if the move is skipped, because later operations of its author refer to them. */
+            ChildPosition<N> position = move.position().by(step.logged.stamp().dot());
+            step.isPlaced = true;
+            step.isDone &= findKey(step, target, move.anchors(), position);
+        } else if (target != null && target.ordered != null && step.isDone && step.isPlaced) {
+            step.isDone = findKey(step, target, List.of(), ChildPosition.ofAnchor(node.id));
+        }
         if (!step.isDone) {
             return;
         }
-        Node<N, V> node = step.node;
         note(node);
         step.oldName = node.name;
         if (step.name != null) {
             node.name = step.name;
         }
-        step.isPlaced = step.target != null && step.target != node.parent;
         if (step.isPlaced) {
             step.oldParent = node.parent;
             step.oldNext = node.next;
             step.oldOrder = node.order;
-            move(node, step.target, null);
-            node.order = step.order;
+            step.order.former = target == trash ? placeOf(node) : null;
+            move(node, target, null, step.order);
         }
+    }
+
+    private FormerPlace<N> placeOf(Node<N, V> node) {
+        SortKey<N> key = node.key();
+        return new FormerPlace<>(
+                idOf(node.parent).orElse(null), key == null ? null : key.position(), orderedParents > 0);
+    }
+
+    /** Gives a step its key, and its target the anchors for that. Returns false if the key is taken, which only a repeated dot can cause. */
+    private boolean findKey(Step<N, V> step, Branch<N, V> target, List<N> anchors, ChildPosition<N> position) {
+        boolean isFirst = target.ordered == null;
+        ChildOrder<N, V> ordered = target.ordered == null ? beginOrder(target) : target.ordered;
+        if (isFirst || !anchors.isEmpty() || !ordered.hasAnchorOf(position)) {
+            List<N> added = new ArrayList<>();
+            ordered.addAnchors(anchors, added);
+            N anchor = position.anchor();
+            ordered.addAnchors(anchor == null ? List.of() : List.of(anchor), added);
+            step.anchoring = new Anchoring<>(isFirst, added);
+        }
+        SortKey<N> key = ordered.keyOf(position);
+        step.order.key = key;
+        return ordered.get(key) == null;
+    }
+
+    private ChildOrder<N, V> beginOrder(Branch<N, V> parent) {
+        List<N> ids = new ArrayList<>();
+        parent.forEachChild(child -> ids.add(child.id));
+        ChildOrder<N, V> ordered = new ChildOrder<>();
+        ordered.addAnchors(ids, new ArrayList<>());
+        parent.forEachChild(child -> {
+            SortKey<N> key = ordered.keyOf(ChildPosition.ofAnchor(child.id));
+            setKey(child, key);
+            ordered.add(key, child);
+        });
+        parent.ordered = ordered;
+        orderedParents++;
+        return ordered;
+    }
+
+    private void setKey(Node<N, V> child, @Nullable SortKey<N> key) {
+        note(child);
+        Objects.requireNonNull(child.order).key = key;
     }
 
     /** Undoes the last step. */
     void undo(Step<N, V> step) {
-        if (!step.isDone) {
-            return;
+        if (step.isDone) {
+            note(step.node);
+            step.node.name = step.oldName;
+            if (step.isPlaced) {
+                move(step.node, step.oldParent, step.oldNext, step.oldOrder);
+            }
+            step.isDone = false;
         }
-        Node<N, V> node = step.node;
-        note(node);
-        node.name = step.oldName;
-        if (step.isPlaced) {
-            move(node, step.oldParent, step.oldNext);
-            node.order = step.oldOrder;
+        if (step.anchoring != null) {
+            undo(step.anchoring, Objects.requireNonNull(step.target));
+            step.anchoring = null;
         }
-        step.isDone = false;
+    }
+
+    private void undo(Anchoring<N> anchoring, Branch<N, V> parent) {
+        if (anchoring.isFirst) {
+            parent.forEachChild(child -> setKey(child, null));
+            parent.ordered = null;
+            orderedParents--;
+        } else {
+            Objects.requireNonNull(parent.ordered).removeAnchors(anchoring.added);
+        }
     }
 
     private void note(Node<N, V> node) {
@@ -216,7 +289,8 @@ final class Forest<N, V> {
         }
     }
 
-    private void move(Node<N, V> node, @Nullable Branch<N, V> to, @Nullable Node<N, V> before) {
+    private void move(
+            Node<N, V> node, @Nullable Branch<N, V> to, @Nullable Node<N, V> before, @Nullable SiblingOrder<N> order) {
         if (isCounting) {
             count(node.parent, -(node.below + 1));
             count(to, node.below + 1);
@@ -224,6 +298,7 @@ final class Forest<N, V> {
         if (node.parent != null) {
             node.parent.remove(node);
         }
+        node.order = order;
         if (to != null) {
             to.insert(node, before);
         }
@@ -235,9 +310,10 @@ final class Forest<N, V> {
         step.oldParent = null;
         step.oldNext = null;
         step.oldOrder = null;
+        step.anchoring = null;
         step.order.settle(++ranks);
         release(step.node);
-        if (step.logged.operation() instanceof Move<N, V> && step.target instanceof Node<N, V> parent) {
+        if (step.target instanceof Node<N, V> parent) {
             release(parent);
         }
     }
@@ -273,15 +349,6 @@ final class Forest<N, V> {
         return branch instanceof Node<N, V> node ? Optional.of(node.id) : Optional.empty();
     }
 
-    /** Returns the nodes as a value. */
-    BaseTree<N, V> snapshot() {
-        List<BaseTree.Entry<N, V>> entries = new ArrayList<>();
-        Consumer<Node<N, V>> add = node -> entries.add(new BaseTree.Entry<>(node.id, node.name, node.countChildren()));
-        forEachBelow(root, add);
-        forEachBelow(trash, add);
-        return new BaseTree<>(entries, root.countChildren());
-    }
-
     /** Checks the nodes. The argument is the number of references to nodes from the log; a move below a node has two. */
     void checkInvariants(long references) {
         int[] placed = {0};
@@ -312,15 +379,24 @@ final class Forest<N, V> {
     private void checkChildren(Branch<N, V> branch) {
         Node<N, V> before = null;
         int below = 0;
+        int count = 0;
         for (Node<N, V> child = branch.first; child != null; child = child.next) {
             if (child.parent != branch || child.previous != before || nodes.get(child.id) != child) {
                 throw new IllegalStateException("node " + child.id + " is not where its parent has it");
             }
-            if (before != null && !SiblingOrder.isAfter(child.order, before.order)) {
+            SortKey<N> key = child.key();
+            if (key == null ? branch.ordered != null : branch.ordered == null || branch.ordered.get(key) != child) {
+                throw new IllegalStateException("node " + child.id + " is not at its position");
+            }
+            if (before != null && !Before.of(child).isAfter(Before.of(before))) {
                 throw new IllegalStateException("node " + child.id + " came before " + before.id);
             }
             before = child;
             below += child.below + 1;
+            count++;
+        }
+        if (count != branch.countChildren()) {
+            throw new IllegalStateException(count + " children are counted as " + branch.countChildren());
         }
         if (isCounting && branch.below != below) {
             throw new IllegalStateException(below + " nodes are counted as " + branch.below);

@@ -28,7 +28,6 @@ import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.crdt4j.tree.Branch.Node;
-import org.crdt4j.tree.TreeOperation.Move;
 import org.crdt4j.tree.TreeOperation.Remove;
 import org.crdt4j.tree.TreeOperation.Rename;
 import org.jspecify.annotations.Nullable;
@@ -45,15 +44,19 @@ import org.jspecify.annotations.Nullable;
  * removed, it stays. Concurrent adds with one id create one node, at the place of the later add.
  *
  * <p>You choose the ids of the nodes. Names need not be unique, and there can be several nodes at the top. Removing a node moves it, with
- * everything below it, to a trash that queries do not show; {@linkplain #move moving} it back restores everything. Children are in the
- * order in which they were put below their parent.
+ * everything below it, to a trash that queries do not show; {@linkplain #move moving} it back restores everything. {@link #removed}
+ * lists the trash, and {@link #restore} puts a node back where it was.
+ *
+ * <p>A node goes to the end of its siblings, unless you give it an index or a sibling. It then gets a position as in a movable list, and stays there
+ * when its neighbours are moved or removed concurrently. The first such operation below a parent lists the ids of its children. A replica of 0.8.0
+ * or earlier keeps and forwards a tree with positions, but can use it only after its upgrade.
  *
  * <p>Replicas converge even if operations do not arrive in causal order; while some are missing, the operations that depend on them have no
  * effect. {@link #compact Compaction} requires causal order.
  *
- * <p>Time: preparing an operation and queries for one node take O(depth); {@code children} takes O(children); a walk, {@link #value} and
+ * <p>Time: preparing an operation and queries for one node take O(depth); {@code children} and finding an index take O(children); a walk, {@link #value} and
  * the first call of {@link #size} take O(nodes), later calls O(1). Receiving an operation takes O(1). Received operations take effect at the next query, or
- * immediately if there is an observer. This takes O(depth) for each of them and for all operations in the log that are later than the
+ * immediately if there is an observer. This takes O(depth), plus O(log children) with a position, for each of them and for all operations in the log that are later than the
  * earliest one received, which are undone and redone. So a hundred late operations cost hardly more than one if there is no query in
  * between. Memory: a removed node stays permanently; an operation stays in the log until it is {@linkplain #compact stable}. A replica drops
  * operations only in {@code compact(versions)}, or if it has a {@code compactionPatience}. Ids need
@@ -160,7 +163,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> addTop(N id) {
-        return new Move<>(newId(id), Optional.empty(), Optional.empty());
+        return placing(newId(id), forest().root(), Optional.empty()).last();
     }
 
     /**
@@ -171,7 +174,19 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> addTop(N id, V name) {
-        return new Move<>(newId(id), Optional.empty(), Optional.of(name));
+        return placing(newId(id), forest().root(), Optional.of(name)).last();
+    }
+
+    /**
+     * Prepares to add a node at an index among the nodes at the top.
+     *
+     * @param id the id of the new node
+     * @throws IllegalArgumentException if a node with this id exists or was removed
+     * @throws IndexOutOfBoundsException unless the index is from 0 to the number of nodes at the top
+     */
+    @CheckReturnValue
+    public TreeOperation<N, V> addTop(N id, int index, V name) {
+        return placing(newId(id), forest().root(), Optional.of(name)).at(index);
     }
 
     /**
@@ -183,7 +198,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> add(N id, N parent) {
-        return new Move<>(newId(id), Optional.of(get(parent).id), Optional.empty());
+        return placing(newId(id), get(parent), Optional.empty()).last();
     }
 
     /**
@@ -195,7 +210,50 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> add(N id, N parent, V name) {
-        return new Move<>(newId(id), Optional.of(get(parent).id), Optional.of(name));
+        return placing(newId(id), get(parent), Optional.of(name)).last();
+    }
+
+    /**
+     * Prepares to add a node at an index among the children of another one.
+     *
+     * @param id the id of the new node
+     * @param parent the id of its parent
+     * @throws IllegalArgumentException if a node with this id exists or was removed, or if the parent is not in the tree
+     * @throws IndexOutOfBoundsException unless the index is from 0 to the number of children
+     */
+    @CheckReturnValue
+    public TreeOperation<N, V> add(N id, N parent, int index, V name) {
+        return placing(newId(id), get(parent), Optional.of(name)).at(index);
+    }
+
+    /**
+     * Prepares to add a node directly before another one, below the same parent.
+     *
+     * @param id the id of the new node
+     * @throws IllegalArgumentException if a node with this id exists or was removed, or if the sibling is not in the tree
+     */
+    @CheckReturnValue
+    public TreeOperation<N, V> addBefore(N id, N sibling, V name) {
+        return placing(newId(id), parentOf(sibling), Optional.of(name)).before(get(sibling));
+    }
+
+    /**
+     * Prepares to add a node directly after another one, below the same parent.
+     *
+     * @param id the id of the new node
+     * @throws IllegalArgumentException if a node with this id exists or was removed, or if the sibling is not in the tree
+     */
+    @CheckReturnValue
+    public TreeOperation<N, V> addAfter(N id, N sibling, V name) {
+        return placing(newId(id), parentOf(sibling), Optional.of(name)).after(get(sibling));
+    }
+
+    private Placement<N, V> placing(N id, Branch<N, V> parent, Optional<V> name) {
+        return new Placement<>(forest(), log.author(), id, parent, name);
+    }
+
+    private Branch<N, V> parentOf(N id) {
+        return Objects.requireNonNull(get(id).parent);
     }
 
     private N newId(N id) {
@@ -217,11 +275,24 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> moveToTop(N id) {
-        return new Move<>(known(id).id, Optional.empty(), Optional.empty());
+        return moving(known(id), forest().root()).last();
     }
 
     /**
-     * Prepares to move a node below another one, with everything below it. This restores a removed node.
+     * Prepares to move a node to an index among the nodes at the top, with everything below it. This restores a removed node.
+     *
+     * @param index the index that it has afterwards
+     * @throws IllegalArgumentException if there never was such a node
+     * @throws IndexOutOfBoundsException unless the index is from 0 to the number of other nodes at the top
+     */
+    @CheckReturnValue
+    public TreeOperation<N, V> moveToTop(N id, int index) {
+        return moving(known(id), forest().root()).at(index);
+    }
+
+    /**
+     * Prepares to move a node below another one, with everything below it. This restores a removed node. A node that has this parent already keeps its
+     * place.
      *
      * @param parent the id of its new parent
      * @throws IllegalArgumentException if there never was such a node, if the parent is not in the tree, or if the parent is the node
@@ -229,13 +300,74 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> move(N id, N parent) {
+        return moving(known(id), get(parent)).last();
+    }
+
+    /**
+     * Prepares to move a node to an index among the children of a parent, with everything below it. This restores a removed node.
+     *
+     * @param parent the id of its new or present parent
+     * @param index the index that it has afterwards
+     * @throws IllegalArgumentException if there never was such a node, if the parent is not in the tree, or if the parent is the node
+     * itself or below it
+     * @throws IndexOutOfBoundsException unless the index is from 0 to the number of other children
+     */
+    @CheckReturnValue
+    public TreeOperation<N, V> move(N id, N parent, int index) {
+        return moving(known(id), get(parent)).at(index);
+    }
+
+    /**
+     * Prepares to move a node directly before another one, with everything below it. This restores a removed node.
+     *
+     * @param sibling the node whose parent it gets; if this is the node itself, it keeps its index
+     * @throws IllegalArgumentException if there never was such a node, or if the sibling is not in the tree or is below the node
+     */
+    @CheckReturnValue
+    public TreeOperation<N, V> moveBefore(N id, N sibling) {
+        return moving(known(id), parentOf(sibling)).before(get(sibling));
+    }
+
+    /**
+     * Prepares to move a node directly after another one, with everything below it. This restores a removed node.
+     *
+     * @param sibling the node whose parent it gets; if this is the node itself, it keeps its index
+     * @throws IllegalArgumentException if there never was such a node, or if the sibling is not in the tree or is below the node
+     */
+    @CheckReturnValue
+    public TreeOperation<N, V> moveAfter(N id, N sibling) {
+        return moving(known(id), parentOf(sibling)).after(get(sibling));
+    }
+
+    /**
+     * Prepares to put a removed node back below its parent, with everything below it. It returns to its position, or to the end if it and its
+     * siblings had no positions.
+     *
+     * <p>It goes to the end of the top if that parent is removed too. It may also go there if its removal was {@linkplain #compact compacted} and
+     * the tree had no positions at all when it was removed, because the state of such a tree does not have the parent.
+     *
+     * @throws IllegalArgumentException if the node is not {@linkplain #isRemoved removed}
+     */
+    @CheckReturnValue
+    public TreeOperation<N, V> restore(N id) {
         Node<N, V> node = known(id);
-        Node<N, V> target = get(parent);
-        if (forest().isWithin(target, node)) {
-            throw new IllegalArgumentException(
-                    "node " + id + " cannot be moved below " + parent + ", which is below it already, or is the same");
+        if (forest().isVisible(node)) {
+            throw new IllegalArgumentException("node " + id + " is in the tree: only a removed node can be restored");
         }
-        return new Move<>(node.id, Optional.of(target.id), Optional.empty());
+        FormerPlace<N> former = Objects.requireNonNull(node.order).former;
+        N parent = former == null ? null : former.parent();
+        if (former == null || (parent != null && !contains(parent))) {
+            return moveToTop(id);
+        }
+        return moving(node, parent == null ? forest().root() : get(parent)).backAt(former.position());
+    }
+
+    private Placement<N, V> moving(Node<N, V> node, Branch<N, V> target) {
+        if (target instanceof Node<N, V> parent && forest().isWithin(parent, node)) {
+            throw new IllegalArgumentException("node " + node.id + " cannot be moved below " + parent.id
+                    + ", which is below it already, or is the same");
+        }
+        return placing(node.id, target, Optional.empty());
     }
 
     private Node<N, V> known(N id) {
@@ -335,6 +467,12 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     @Override
     public TreeState<N, V> state() {
         return log.state();
+    }
+
+    @InternalApi
+    @Override
+    public void prepareAs(ReplicaId author) {
+        log.setAuthor(new Author(author));
     }
 
     @InternalApi

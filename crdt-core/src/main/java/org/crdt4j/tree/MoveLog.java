@@ -41,6 +41,19 @@ final class MoveLog<N, V> {
     private @Nullable BaseTree<N, V> base = BaseTree.empty();
     private @Nullable TreeState<N, V> state;
     private @Nullable Consumer<TreeChange<N, V>> observer;
+    private Author author = new Author(null);
+
+    /** Returns the author of the next operation, who knows all arrived ones. */
+    Author author() {
+        settle();
+        return author;
+    }
+
+    void setAuthor(Author newAuthor) {
+        author = newAuthor;
+        author.noteTruncated(truncation.dots());
+        steps.forEach(step -> author.note(step.logged()));
+    }
 
     /** Returns the forest after applying all arrived operations. */
     Forest<N, V> forest() {
@@ -94,6 +107,7 @@ final class MoveLog<N, V> {
             }
             if (steps.isEmpty() || last().compareTo(each.stamp()) < 0) {
                 redo(forest.stepOf(each));
+                author.note(each);
             }
         }
         while (next < after.size()) {
@@ -208,7 +222,7 @@ final class MoveLog<N, V> {
         BaseTree<N, V> known = base;
         if (known == null) {
             List<Step<N, V>> undone = undoFrom(0);
-            known = forest.snapshot();
+            known = BaseTrees.of(forest);
             undone.forEach(this::redo);
             base = known;
         }
@@ -252,12 +266,13 @@ final class MoveLog<N, V> {
 
     /** Replaces this log with a state that contains all of its operations and was truncated later. */
     void replaceWith(TreeState<N, V> joined) {
-        forest = new Forest<>(joined.base());
+        forest = BaseTrees.forestOf(joined.base());
         steps = new ArrayList<>();
         truncation = joined.truncation();
         base = joined.base();
         joined.log().forEach(each -> redo(forest.stepOf(each)));
         state = joined;
+        setAuthor(author.withoutOperations());
     }
 
     TruncationPoint truncation() {
@@ -275,15 +290,13 @@ final class MoveLog<N, V> {
                 throw new IllegalStateException(stamp + " is in the log after " + before);
             }
             before = stamp;
-            references += step.logged().operation() instanceof TreeOperation.Move<N, V> move
-                            && move.parent().isPresent()
-                    ? 2
-                    : 1;
+            TreeOperation.Move<N, V> move = OrderedMove.moveOf(step.logged().operation());
+            references += move != null && move.parent().isPresent() ? 2 : 1;
         }
         forest.checkInvariants(references);
         MoveLog<N, V> again = new MoveLog<>();
         again.replaceWith(state());
-        if (!again.forest.snapshot().equals(forest.snapshot())) {
+        if (!BaseTrees.of(again.forest).equals(BaseTrees.of(forest))) {
             throw new IllegalStateException("the tree is not what its operations make of the tree before them");
         }
     }

@@ -45,13 +45,25 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     }
 
     /**
-     * Returns whether a node was removed, itself or with a node above it. It can be moved back.
+     * Returns whether a node was removed, itself or with a node above it. It can be {@linkplain MovableTree#restore restored}.
      *
      * @return whether it is in the trash
      */
     public boolean isRemoved(Object id) {
         Node<N, V> node = forest().get(Objects.requireNonNull(id, "id"));
         return node != null && !forest().isVisible(node);
+    }
+
+    /**
+     * Returns the removed nodes, with everything below them. This includes what another replica has put there before it received the removal.
+     * Takes O(removed nodes).
+     *
+     * @return the nodes, each before its children, and the earliest removal first. A node that was removed itself has no parent here
+     */
+    public List<TreeNode<N, V>> removed() {
+        List<TreeNode<N, V>> nodes = new ArrayList<>();
+        walkBelow(forest().trash(), nodes::add);
+        return Collections.unmodifiableList(nodes);
     }
 
     /**
@@ -84,7 +96,7 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     /**
      * Returns the nodes at the top.
      *
-     * @return their ids, in the order in which they were put there
+     * @return their ids, in their order
      */
     public List<N> tops() {
         return childrenOf(forest().root());
@@ -93,7 +105,7 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     /**
      * Returns the children of a node.
      *
-     * @return their ids, in the order in which they were put there
+     * @return their ids, in their order
      * @throws IllegalArgumentException if the node is not in the tree
      */
     public List<N> children(N id) {

@@ -23,7 +23,8 @@ import org.crdt4j.serial.VersionedCrdtSerializer;
  * @param <N> the ids of the nodes
  * @param <V> the names of the nodes
  */
-public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOperation<N, V>> {
+public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOperation<N, V>>
+        permits TreeOperation.Move, TreeOperation.Rename, TreeOperation.Remove, OrderedMove {
 
     /**
      * Returns the node that the operation changes.
@@ -42,15 +43,15 @@ public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOpe
     @Override
     @InternalApi
     default List<?> createdKeys() {
-        return this instanceof Move<N, V> move && move.name.isPresent() ? List.of(node()) : List.of();
+        Move<N, V> move = OrderedMove.moveOf(this);
+        return move != null && move.name.isPresent() ? List.of(node()) : List.of();
     }
 
     @Override
     @InternalApi
     default List<?> neededKeys() {
-        return this instanceof Move<N, V> move && move.parent.isPresent()
-                ? List.of(node(), move.parent.get())
-                : List.of(node());
+        Move<N, V> move = OrderedMove.moveOf(this);
+        return move != null && move.parent.isPresent() ? List.of(node(), move.parent.get()) : List.of(node());
     }
 
     /**
@@ -152,6 +153,11 @@ public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOpe
                 out.writeCount(RENAME);
                 out.writeKey(rename.node);
                 out.writeValue(rename.name);
+            } else if (operation instanceof OrderedMove<N, V> ordered) {
+                /* Older releases refuse another number as damage, but keep an object that has a mark. */
+                out.writeCount(REMOVE);
+                out.writeMark();
+                ordered.write(out);
             } else {
                 out.writeCount(REMOVE);
                 out.writeKey(operation.node());
@@ -165,10 +171,11 @@ public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOpe
             if (kind > REMOVE) {
                 throw WireInput.corrupt("no operation of a tree: " + kind);
             }
-            N node = (N) in.readKey();
             if (kind == REMOVE) {
-                return new Remove<>(node);
+                N removed = (N) in.readKeyOrMark();
+                return removed == null ? OrderedMove.read(in) : new Remove<>(removed);
             }
+            N node = (N) in.readKey();
             if (kind == RENAME) {
                 return new Rename<>(node, (V) in.readValue());
             }

@@ -96,8 +96,8 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>>, Serializab
         Set<N> placed = new HashSet<>();
         List<LoggedOperation<N, V>> outline = new ArrayList<>();
         for (TreeOperation<N, V> operation : operations) {
-            Optional<N> needed =
-                    operation instanceof TreeOperation.Move<N, V> move ? move.parent() : Optional.of(operation.node());
+            TreeOperation.Move<N, V> move = OrderedMove.moveOf(operation);
+            Optional<N> needed = move == null ? Optional.of(operation.node()) : move.parent();
             if (needed.isPresent() && placed.add(needed.get())) {
                 Stamp stamp = new Stamp(HybridTimestamp.ZERO, new Dot(author, outline.size() + 1L));
                 outline.add(new LoggedOperation<>(

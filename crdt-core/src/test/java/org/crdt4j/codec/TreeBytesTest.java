@@ -93,6 +93,30 @@ final class TreeBytesTest {
                 alice.object().state());
     }
 
+    @Test
+    void order() {
+        var alice = replica(ALICE);
+        alice.update(tree -> tree.addTop("a"));
+        assertGolden(
+                "05 3900 06 8162 00 01 816e 01 8161 00 01 01 00 00000000000a11ce 00 04 00 01 8161",
+                alice.update(tree -> tree.addAfter("b", "a", "n")).operation());
+        alice.update(tree -> tree.remove("b"));
+        alice.object().compact(alice.delivered());
+        assertGolden(
+                "01 00 00000000000a11ce 00 03 00 06 8480c03e 02 01 3900 09 01 8161 00 01 8161 8161 00 00"
+                        + " 3900 02 00 01 01 8161 01 01 01 00 01 00 00 00 8162 01 816e 00 00",
+                alice.object().state());
+    }
+
+    @Test
+    void laterFormats_areNoDamage() {
+        assertThrows(
+                IncompatibleTypeException.class,
+                () -> CODEC.decode(OPERATION, HexFormat.of().parseHex("0105390007")));
+        byte[] state = HexFormat.of().parseHex(("01" + CUT + "01 01 3900 10").replace(" ", ""));
+        assertThrows(IncompatibleTypeException.class, () -> CODEC.decode(STATE, state));
+    }
+
     private static void assertGolden(String hex, TreeState<Object, Object> state) {
         byte[] message = CODEC.encode(STATE, state);
         assertHex("01" + hex, message);
@@ -105,6 +129,8 @@ final class TreeBytesTest {
         "00 00, unknown tag 0",
         "01 81 61, are left",
         "05 81 61 00, too many",
+        "05 39 01 00, the mark of a later format with a content",
+        "05 39 00 06 81 61 00 00 00 00 00 00, a position without a step",
     })
     void badOperation_isRefused(String hex, String reason) {
         assertRefused(reason, OPERATION, hex);
@@ -133,6 +159,15 @@ final class TreeBytesTest {
         "00 02" + FIRST + "00 01 00 00 81 61, operations that are not ascending",
         "00 02" + FIRST + "00 00 00 00 81 61, operations that are not ascending",
         "00 02" + FIRST + "00 00 02 00 81 61, twice",
+        CUT + "01 01 3900 00 81 61 00 00 00, 0 where nothing",
+        CUT + "01 01 3900 01 01 8161 00 81 61 00 00 00, a position whose anchor is missing",
+        CUT + "01 01 3900 08 00 81 61 00 00 00, a position on only some of the children",
+        CUT + "01 01 3900 09 01 8162 00 01 8162 81 61 00 00 00, a node at the anchor of another",
+        CUT + "01 01 3900 08 02 8161 8161 81 61 00 00 00, one node in two places",
+        CUT + "01 01 3900 02 00 00 81 61 00 00 00, a former place of a node that was not removed",
+        CUT + "02 02 81 61 00 00 3900 08 00 81 62 00 00 00, the anchors of the top on a later node",
+        CUT
+                + "02 02 3900 09 01 8161 00 02 8162 8161 8161 00 00 3900 01 01 8162 00 8162 00 00 00, positions that are not ascending",
         CUT + "01 01 81 61 00 00 01 00 00 00 00 81 61, operations that are not ascending",
         CUT + "01 01 81 61 00 00 01 00 01 02 00 81 61, twice",
     })
@@ -234,6 +269,12 @@ final class TreeBytesTest {
     static TreeOperation<Object, Object> draw(MovableTree<Object, Object> tree, Random random) {
         Object id = TypeCase.value(random);
         List<Object> tops = tree.tops();
+        if (!tops.isEmpty() && random.nextInt(4) == 0) {
+            Object sibling = tops.get(random.nextInt(tops.size()));
+            return tree.contains(id) || tree.isRemoved(id)
+                    ? tree.moveBefore(id, sibling)
+                    : tree.addAfter(id, sibling, "name");
+        }
         if (!tree.contains(id)) {
             return tree.isRemoved(id) || tops.isEmpty()
                     ? new TreeOperation.Move<>(id, Optional.empty(), Optional.of("name"))

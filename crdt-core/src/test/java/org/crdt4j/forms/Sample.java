@@ -26,6 +26,7 @@ import org.crdt4j.op.EventWindow;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.op.PureOperationLog;
+import org.crdt4j.tree.MovableTree;
 
 /** An instance to serialize, and the check of what comes back. A seed gives the same samples in every process. */
 record Sample(String name, Object instance, Consumer<Object> check) {
@@ -43,7 +44,24 @@ record Sample(String name, Object instance, Consumer<Object> check) {
                         new EventWindow.State(1_000, Map.of(new Product(1), 5L)))
                 .forEach(value -> samples.add(equal("value", value)));
         samples.add(waitingReplica());
+        addOutline(samples);
         return samples;
+    }
+
+    /* The tree has positions in its log and before it. */
+    private static void addOutline(List<Sample> samples) {
+        var author = new OpReplica<>(new MovableTree<Product, String>(), ReplicaId.of(1), PlainTypes.clock());
+        author.update(tree -> tree.addTop(new Product(1)));
+        samples.add(equal(
+                "outline",
+                author.update(tree -> tree.addAfter(new Product(2), new Product(1), "b"))
+                        .operation()));
+        author.object().compact(author.delivered());
+        samples.add(equal("outline", author.update(tree -> tree.moveToTop(new Product(2), 0))));
+        samples.add(new Sample("outline", author.object(), read -> {
+            assertEquals(author.object(), read);
+            assertEquals(List.of(new Product(2), new Product(1)), ((MovableTree<?, ?>) read).tops());
+        }));
     }
 
     private static Sample waitingReplica() {

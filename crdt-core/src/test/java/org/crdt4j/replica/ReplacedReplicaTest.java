@@ -278,6 +278,18 @@ final class ReplacedReplicaTest {
 
     @Test
     @SuppressWarnings("unchecked")
+    void orderOfATree() {
+        var change = (TreeChange<String, String>) heard(
+                        objects -> objects.operations("o", MovableTree.<String, String>type()),
+                        one -> List.of("a", "b").forEach(id -> one.update(tree -> tree.addTop(id))),
+                        one -> one.update(tree -> tree.moveBefore("b", "a")),
+                        one -> one.update(tree -> tree.rename("a", "name")))
+                .get(0);
+        assertEquals(1, change.moved().size());
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
     void logsAndTrees() {
         List<String> items = new ArrayList<>(List.of("kept", "lost"));
         heard(objects -> objects.<String>causalLog("o"), ReplicatedLog::append)

@@ -36,6 +36,7 @@ import org.crdt4j.sequence.Cursor;
 import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.tree.MovableTree;
+import org.crdt4j.tree.Outliner;
 
 /** Random users of every built-in type, alone, nested and in records. They remove much, since that is what leaves traces. */
 final class TwinWorkloads {
@@ -75,6 +76,12 @@ final class TwinWorkloads {
     static Map<String, Function<Replica, TwinLaws.User>> all() {
         Map<String, Function<Replica, TwinLaws.User>> all = plain();
         all.put("movable list", changing(TwinWorkloads::movableList));
+        all.put(
+                "outline",
+                changing((objects, random) -> objects.operations("outline", MovableTree.<String, String>type())
+                        .update(tree -> tree.tops().isEmpty() && tree.removed().isEmpty()
+                                ? tree.addTop("first", 0, "name")
+                                : Outliner.draw(tree, "n" + random.nextInt(KEYS), random))));
         all.put("event times", changing(TwinWorkloads::eventTimes));
         all.put("undo", Undoing::new);
         all.put("stored cursors", Pointing::new);

@@ -22,11 +22,25 @@ import org.crdt4j.tree.TreeChange.Renamed;
 import org.crdt4j.tree.TreeFlavour.Ours;
 import org.crdt4j.tree.TreeSimulation.Site;
 
-/** The laws of {@link MovableTree}: regardless of the order of arrival, the tree is the same as that of {@link Replay}. */
+/** The laws of {@link MovableTree}: regardless of the order of arrival, the tree is the same as that of {@link Replay}. With an odd seed, half of
+ * the operations are those of an outliner. */
 final class MovableTreeLawsTest {
 
     private static TreeSimulation<Ours> simulation(long seed, boolean isCausal) {
-        return new TreeSimulation<>(seed, isCausal, () -> new Ours(new MovableTree<>()));
+        TreeSimulation<Ours> simulation = new TreeSimulation<>(seed, isCausal, () -> new Ours(new MovableTree<>()));
+        if ((seed & 2) == 0) { // otherwise concurrent insertions get equal paths
+            simulation.sites.forEach(site -> site.tree.tree().prepareAs(site.replica));
+        }
+        return simulation;
+    }
+
+    private static void act(TreeSimulation<Ours> simulation, long seed) {
+        if ((seed & 1) == 0 || simulation.random.nextBoolean()) {
+            simulation.act();
+        } else {
+            simulation.act(
+                    site -> Outliner.draw(site.tree.tree(), "n" + simulation.random.nextInt(9), simulation.random));
+        }
     }
 
     @Property
@@ -34,7 +48,7 @@ final class MovableTreeLawsTest {
         TreeSimulation<Ours> simulation = simulation(seed, false);
         for (int step = 0; step < 50; step++) {
             if (simulation.random.nextInt(3) == 0) {
-                simulation.act();
+                act(simulation, seed);
             } else {
                 simulation.deliver();
             }
@@ -50,7 +64,7 @@ final class MovableTreeLawsTest {
         TreeSimulation<Ours> simulation = simulation(seed, true);
         for (int step = 0; step < 70; step++) {
             switch (simulation.random.nextInt(6)) {
-                case 0, 1 -> simulation.act();
+                case 0, 1 -> act(simulation, seed);
                 case 2 -> compact(simulation, simulation.anySite());
                 case 3 -> {
                     if (simulation.random.nextInt(4) == 0) {
@@ -117,7 +131,7 @@ final class MovableTreeLawsTest {
         TreeSimulation<Ours> simulation = simulation(seed, true);
         for (int step = 0; step < 60; step++) {
             if (simulation.random.nextInt(2) == 0) {
-                simulation.act();
+                act(simulation, seed);
             } else {
                 simulation.deliver();
             }
@@ -153,7 +167,7 @@ final class MovableTreeLawsTest {
             Map<Site<Ours>, List<TreeNode<String, String>>> before = new LinkedHashMap<>();
             reports.keySet().forEach(site -> before.put(site, site.tree.value()));
             switch (simulation.random.nextInt(6)) {
-                case 0, 1 -> simulation.act();
+                case 0, 1 -> act(simulation, seed);
                 case 2 -> joinState(simulation);
                 case 3 -> compact(simulation, simulation.anySite());
                 default -> simulation.deliver();

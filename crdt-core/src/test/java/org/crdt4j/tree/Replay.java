@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.tree.TreeOperation.Move;
 import org.crdt4j.tree.TreeOperation.Rename;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +17,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The specification: all operations, by time and dot, are applied one after the other to an empty tree. Operations that would create a
  * cycle or need a node that does not exist are skipped. Independent of replicas and of late arrival.
+ *
+ * <p>Children are in the order in which they came, until a move brings a position to their parent. From then on the parent has a list of anchors,
+ * and its children are sorted by the index of their anchor in that list, and then by the levels of their position.
  */
 final class Replay {
 
     static final String TOP = "(top)";
     static final String TRASH = "(trash)";
 
-    private record Place(String parent, @Nullable String name, Stamp since) {}
+    private record Place(String parent, @Nullable String name, Stamp since, ChildPosition<String> position) {}
 
     private final Map<String, Place> places = new HashMap<>();
+    private final Map<String, List<String>> anchors = new HashMap<>();
 
     private Replay() {}
 
@@ -37,19 +43,70 @@ final class Replay {
         TreeOperation<String, String> operation = made.operation();
         String node = operation.node();
         Place old = places.get(node);
-        if (operation instanceof Move<String, String> move) {
+        if (operation instanceof OrderedMove<String, String> move) {
+            apply(move, made.stamp());
+        } else if (operation instanceof Move<String, String> move) {
             String parent = move.parent().orElse(TOP);
-            boolean isThere = parent.equals(TOP) || places.containsKey(parent);
-            if (isThere && !isWithin(parent, node)) {
+            if (exists(parent) && !isWithin(parent, node)) {
                 String name = move.name().orElse(old == null ? null : old.name);
-                boolean stays = old != null && old.parent.equals(parent);
-                places.put(node, new Place(parent, name, stays ? old.since : made.stamp()));
+                if (old != null && old.parent.equals(parent)) {
+                    places.put(node, new Place(parent, name, old.since, old.position));
+                } else {
+                    places.put(node, new Place(parent, name, made.stamp(), ChildPosition.ofAnchor(node)));
+                    addAnchors(parent, List.of(node));
+                }
             }
         } else if (old != null && operation instanceof Rename<String, String> rename) {
-            places.put(node, new Place(old.parent, rename.name(), old.since));
-        } else if (old != null) {
-            places.put(node, new Place(TRASH, old.name, old.parent.equals(TRASH) ? old.since : made.stamp()));
+            places.put(node, new Place(old.parent, rename.name(), old.since, old.position));
+        } else if (old != null && !old.parent.equals(TRASH)) {
+            places.put(node, new Place(TRASH, old.name, made.stamp(), old.position));
         }
+    }
+
+    private void apply(OrderedMove<String, String> move, Stamp stamp) {
+        String parent = move.parent().orElse(TOP);
+        if (!exists(parent)) {
+            return;
+        }
+        ChildPosition<String> position = move.position().by(stamp.dot());
+        anchors.putIfAbsent(parent, new ArrayList<>(childrenOf(parent, byParent())));
+        addAnchors(parent, move.anchors());
+        addAnchors(parent, Stream.ofNullable(position.anchor()).toList());
+        if (!isWithin(parent, move.node())) {
+            Place old = places.get(move.node());
+            places.put(
+                    move.node(), new Place(parent, move.name().orElse(old == null ? null : old.name), stamp, position));
+        }
+    }
+
+    private void addAnchors(String parent, List<String> listed) {
+        List<String> known = anchors.get(parent);
+        for (int index = listed.size() - 1; known != null && index >= 0; index--) {
+            if (!known.contains(listed.get(index))) {
+                known.add(
+                        index + 1 == listed.size() ? known.size() : known.indexOf(listed.get(index + 1)),
+                        listed.get(index));
+            }
+        }
+    }
+
+    private boolean exists(String parent) {
+        return parent.equals(TOP) || places.containsKey(parent);
+    }
+
+    private Map<String, List<String>> byParent() {
+        return places.keySet().stream().collect(Collectors.groupingBy(node -> places.get(node).parent));
+    }
+
+    private List<String> childrenOf(String parent, Map<String, List<String>> byParent) {
+        List<String> known = anchors.get(parent);
+        Comparator<Place> order = known == null
+                ? Comparator.comparing(Place::since)
+                : Comparator.<Place>comparingInt(place -> known.indexOf(place.position.anchor()))
+                        .thenComparing(Place::position, ChildPosition::compareLevels);
+        return byParent.getOrDefault(parent, List.of()).stream()
+                .sorted(Comparator.comparing(places::get, order))
+                .toList();
     }
 
     private boolean isWithin(String inner, String outer) {
@@ -65,11 +122,7 @@ final class Replay {
     }
 
     private List<TreeNode<String, String>> value() {
-        Map<String, List<String>> children = new HashMap<>();
-        places.entrySet().stream()
-                .sorted(Comparator.comparing(entry -> entry.getValue().since))
-                .forEach(entry -> children.computeIfAbsent(entry.getValue().parent, parent -> new ArrayList<>())
-                        .add(entry.getKey()));
+        Map<String, List<String>> byParent = byParent();
         List<TreeNode<String, String>> value = new ArrayList<>();
         List<String> pile = new ArrayList<>(List.of(TOP));
         while (!pile.isEmpty()) {
@@ -79,7 +132,7 @@ final class Replay {
                 Optional<String> parent = place.parent.equals(TOP) ? Optional.empty() : Optional.of(place.parent);
                 value.add(new TreeNode<>(node, parent, Optional.ofNullable(place.name)));
             }
-            List<String> below = children.getOrDefault(node, List.of());
+            List<String> below = childrenOf(node, byParent);
             for (int index = below.size() - 1; index >= 0; index--) {
                 pile.add(below.get(index));
             }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridClock;
@@ -84,9 +85,14 @@ final class TreeSimulation<F extends TreeFlavour> {
 
     /** A random replica makes an operation. */
     void act() {
+        act(site -> draw(site.tree.value()));
+    }
+
+    /** A random replica makes the operation that a function prepares. */
+    void act(Function<Site<F>, TreeOperation<String, String>> prepare) {
         now += random.nextInt(3) == 0 ? random.nextInt(8) : 0;
         Site<F> site = anySite();
-        TreeOperation<String, String> operation = draw(site.tree.value());
+        TreeOperation<String, String> operation = prepare.apply(site);
         Dot dot = new Dot(site.replica, site.delivered.get(site.replica) + 1);
         Made operationMade = new Made(new Stamp(site.nextTime(), dot), operation, site.delivered);
         made.put(dot, operationMade);

@@ -20,6 +20,8 @@ import org.crdt4j.internal.Contents;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.tree.MovableTree;
+import org.crdt4j.tree.TreeChange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,8 +156,12 @@ public final class ObjectImage<T extends Crdt<D, C>, D extends Delta<D>, C> {
         T empty = type.create(contexts.get());
         empty.observe(changes::add);
         if (empty instanceof OperationObject<?, ?, ?, ?> operations) {
-            ((OpCrdt) operations.object())
-                    .join(((OperationObject) live()).object().state());
+            OpCrdt<?, ?, ?> full = ((OperationObject) live()).object();
+            if (full instanceof MovableTree tree) { // the report of a join does not list siblings in their order
+                return Stream.<Object>ofNullable(TreeChange.between(List.of(), tree.value()))
+                        .toList();
+            }
+            ((OpCrdt) operations.object()).join(full.state());
         } else {
             empty.join(state);
         }

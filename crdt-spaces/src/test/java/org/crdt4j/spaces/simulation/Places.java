@@ -105,11 +105,19 @@ final class Places {
                         "folders",
                         (objects, name) -> objects.operations(name, MovableTree.type()),
                         (it, edit) -> it.update(tree -> {
+                            boolean isOrdered = edit.number % 2 == 0;
                             if (edit.item == edit) {
-                                return tree.addTop(edit.id(), edit.word());
+                                return isOrdered
+                                        ? tree.addTop(
+                                                edit.id(),
+                                                edit.position(tree.tops().size()),
+                                                edit.word())
+                                        : tree.addTop(edit.id(), edit.word());
+                            } else if (edit.component.equals("title")) {
+                                return tree.rename(edit.id(), edit.word());
                             }
-                            return edit.component.equals("title")
-                                    ? tree.rename(edit.id(), edit.word())
+                            return isOrdered
+                                    ? tree.add("child" + edit.number, edit.id(), 0, edit.word())
                                     : tree.add("child" + edit.number, edit.id(), edit.word());
                         }),
                         it -> it.value().toString())
@@ -518,8 +526,11 @@ final class Places {
         operationBased(
                         "MovableTree",
                         MovableTree.type(),
-                        (it, edit) -> it.addTop(edit.id(), edit.value()),
+                        (it, edit) -> edit.number % 3 == 0
+                                ? it.addTop(edit.id(), edit.position(it.tops().size()), edit.value())
+                                : it.addTop(edit.id(), edit.value()),
                         it -> it.value().toString())
+                .moving((it, edit) -> it.update(tree -> tree.moveToTop(edit.id(), 0)))
                 .removing((it, edit) -> it.update(tree -> tree.remove(edit.id())))
                 .with(ANY_VALUE);
     }

@@ -209,6 +209,11 @@ final class ApplicationToys {
                         "move",
                         "folder=into",
                         (replica, text) -> folders(replica).update(tree -> tree.move(Toys.key(text), Toys.value(text))))
+                .verb(
+                        "before",
+                        "folder=sibling",
+                        (replica, text) ->
+                                folders(replica).update(tree -> tree.moveBefore(Toys.key(text), Toys.value(text))))
                 .shows(
                         replica -> folders(replica).read(ApplicationToys::paths),
                         "a make work",
@@ -228,7 +233,6 @@ final class ApplicationToys {
     private static String paths(MovableTree<String, String> tree) {
         return tree.value().stream()
                 .map(node -> String.join("/", tree.path(node.id())))
-                .sorted()
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 }

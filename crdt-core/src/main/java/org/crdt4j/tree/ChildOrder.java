@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.tree;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.PositionPath;
+import org.crdt4j.tree.Branch.Node;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ordered children of one parent, and its anchors. An anchor is the place of a node that was put there without a position. It stays when the
+ * node leaves, so the positions that follow it keep their meaning.
+ */
+final class ChildOrder<N, V> {
+
+    /* Each anchor has a label, by which keys are compared. Labels never leave this replica: a state has only the order of the anchors. */
+
+    private static final ReplicaId LABELLER = ReplicaId.of(0);
+
+    private final Map<N, PositionPath> labels = new HashMap<>();
+    private final NavigableMap<PositionPath, N> anchors = new TreeMap<>();
+    private final NavigableMap<SortKey<N>, Node<N, V>> children = new TreeMap<>();
+
+    /**
+     * A position that can be compared with those of its siblings.
+     *
+     * @param label the label of its anchor; null if it has none
+     */
+    record SortKey<N>(@Nullable PositionPath label, ChildPosition<N> position) implements Comparable<SortKey<N>> {
+
+        @Override
+        public int compareTo(SortKey<N> other) {
+            int byAnchor = (label == null || other.label == null)
+                    ? Boolean.compare(label != null, other.label != null)
+                    : label.compareTo(other.label);
+            return byAnchor != 0 ? byAnchor : position.compareLevels(other.position);
+        }
+    }
+
+    /**
+     * Adds the anchors of a list that are missing, each directly before its successor in the list, and the last one at the end.
+     *
+     * @param added gets the new anchors
+     */
+    void addAnchors(List<N> ids, List<N> added) {
+        PositionPath following = null;
+        for (int index = ids.size() - 1; index >= 0; index--) {
+            N id = ids.get(index);
+            PositionPath label = labels.get(id);
+            if (label == null) {
+                PositionPath preceding =
+                        following != null ? anchors.lowerKey(following) : anchors.isEmpty() ? null : anchors.lastKey();
+                label = PositionPath.between(
+                        preceding, following, new Dot(LABELLER, labels.size() + 1L), labels.size());
+                labels.put(id, label);
+                anchors.put(label, id);
+                added.add(id);
+            }
+            following = label;
+        }
+    }
+
+    void removeAnchors(List<N> ids) {
+        ids.forEach(id -> anchors.remove(labels.remove(id)));
+    }
+
+    List<N> anchors() {
+        return List.copyOf(anchors.values());
+    }
+
+    boolean hasAnchorOf(ChildPosition<N> position) {
+        return position.anchor() == null || labels.containsKey(position.anchor());
+    }
+
+    /** Returns the key of a position whose anchor is here. */
+    SortKey<N> keyOf(ChildPosition<N> position) {
+        N anchor = position.anchor();
+        return new SortKey<>(anchor == null ? null : Objects.requireNonNull(labels.get(anchor)), position);
+    }
+
+    /** Returns the child with a key; null if there is none. */
+    @Nullable
+    Node<N, V> get(SortKey<N> key) {
+        return children.get(key);
+    }
+
+    /** Adds a child, and returns the one that follows it; null if it is the last. */
+    @Nullable
+    Node<N, V> add(SortKey<N> key, Node<N, V> child) {
+        children.put(key, child);
+        Map.Entry<SortKey<N>, Node<N, V>> next = children.higherEntry(key);
+        return next == null ? null : next.getValue();
+    }
+
+    void remove(SortKey<N> key) {
+        children.remove(key);
+    }
+
+    int size() {
+        return children.size();
+    }
+}
