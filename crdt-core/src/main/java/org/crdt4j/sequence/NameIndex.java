@@ -27,12 +27,24 @@ final class NameIndex {
     /** Returns the index of all runs in some leaves. */
     static NameIndex of(Leaves leaves) {
         NameIndex index = new NameIndex(new Owner(), LongTree.EMPTY, new long[1], new int[1]);
+        int runs = 0;
+        for (int at = 0; at < leaves.size(); at++) {
+            runs += leaves.get(at).size();
+        }
+        long[] names = new long[runs];
+        int[] ids = new int[runs];
+        int count = 0;
         for (int at = 0; at < leaves.size(); at++) {
             Leaf leaf = leaves.get(at);
             for (int run = 0; run < leaf.size(); run++) {
-                index.entries = index.entries.with(leaf.name(run), leaf.id, index.key);
+                names[count] = leaf.name(run);
+                ids[count++] = leaf.id;
                 index.raise(leaf.name(run) + leaf.length(run) - 1, leaf.id);
             }
+        }
+        /* the tree takes ascending keys several times as fast as scattered ones */
+        for (int run : NameSort.indexesOf(names)) {
+            index.entries = index.entries.with(names[run], ids[run], index.key);
         }
         return index;
     }

@@ -15,7 +15,6 @@ final class OrderBuilder {
      * allows any depth. */
 
     private static final int TOP = -1;
-    private static final int ABSENT = -2;
     private static final int FRAME = 4;
     private static final long UNSEEN = -1;
 
@@ -36,7 +35,11 @@ final class OrderBuilder {
 
     private final int[] parentSpans;
     private final int[] childrenOf;
+
+    /* the spans that have a parent, ascending by its name, and the offset of that parent within its own span */
     private final int[] children;
+    private final int[] offsets;
+
     private int[] stack = new int[16 * FRAME];
     private int depth;
 
@@ -54,6 +57,7 @@ final class OrderBuilder {
         parentSpans = new int[size];
         childrenOf = new int[size + 2];
         children = new int[size];
+        offsets = new int[size];
         nameAll();
     }
 
@@ -104,41 +108,26 @@ final class OrderBuilder {
 
     /* the children of span i lie from childrenOf[i + 1] up to childrenOf[i + 2], those of the start before */
     private void findParents() {
-        for (int index = 0; index < size; index++) {
-            parentSpans[index] = spanOf(parents[index], index);
-            if (parentSpans[index] != ABSENT) {
-                childrenOf[parentSpans[index] + 2]++;
+        int span = TOP;
+        int count = 0;
+        for (int child : NameSort.indexesOf(parents)) {
+            long parent = parents[child];
+            while (span + 1 < size && Long.compareUnsigned(names[span + 1], parent) <= 0) {
+                span++;
+            }
+            if (span == TOP ? parent == Authors.START : has(span, parent)) {
+                parentSpans[child] = span;
+                offsets[count] = span == TOP ? 0 : (int) (parent - names[span]);
+                children[count++] = child;
+                childrenOf[span + 2]++;
             }
         }
-        int[] next = new int[size + 1];
         for (int index = 1; index < childrenOf.length; index++) {
             childrenOf[index] += childrenOf[index - 1];
-            next[index - 1] = childrenOf[index - 1];
         }
-        for (int index = 0; index < size; index++) {
-            if (parentSpans[index] != ABSENT) {
-                children[next[parentSpans[index] + 1]++] = index;
-            }
-        }
-        for (int index = 0; index + 1 < childrenOf.length; index++) {
-            if (childrenOf[index + 1] - childrenOf[index] > 1) {
-                sort(childrenOf[index], childrenOf[index + 1]);
-            }
-        }
-    }
-
-    private void sort(int from, int to) {
-        long[] byOffset = new long[to - from];
-        for (int index = from; index < to; index++) {
-            byOffset[index - from] = (long) offset(index) << Integer.SIZE | children[index];
-        }
-        Arrays.sort(byOffset);
-        for (int index = from; index < to; index++) {
-            children[index] = (int) byOffset[index - from];
-        }
-        for (int start = from; start < to; ) {
+        for (int start = 0; start < count; ) {
             int end = start + 1;
-            while (end < to && offset(end) == offset(start)) {
+            while (end < count && parents[children[end]] == parents[children[start]]) {
                 end++;
             }
             sortSiblings(start, end);
@@ -162,22 +151,8 @@ final class OrderBuilder {
         }
     }
 
-    /* Returns the span that contains an element, which is usually the one before the child. */
-    private int spanOf(long name, int child) {
-        if (name == Authors.START) {
-            return TOP;
-        }
-        int before = child - 1;
-        if (before >= 0 && names[before] <= name && name < names[child]) {
-            return has(before, name) ? before : ABSENT;
-        }
-        int found = Arrays.binarySearch(names, name);
-        int span = found < 0 ? -found - 2 : found;
-        return span >= 0 && has(span, name) ? span : ABSENT;
-    }
-
     private boolean has(int span, long name) {
-        return name - names[span] < lengths[span];
+        return Long.compareUnsigned(name - names[span], lengths[span]) < 0;
     }
 
     /* orders siblings: left children first, then from left to right */
@@ -192,11 +167,6 @@ final class OrderBuilder {
 
     private boolean isLeft(int span) {
         return lefts[span] && parents[span] != Authors.START;
-    }
-
-    private int offset(int child) {
-        int span = children[child];
-        return parentSpans[span] == TOP ? 0 : (int) (parents[span] - names[parentSpans[span]]);
     }
 
     private void pushChild(int child) {
@@ -228,10 +198,10 @@ final class OrderBuilder {
             add(span, offset, offset + 1);
             visitRight(span, offset, child);
         } else {
-            int parent = offset(child);
+            int parent = offsets[child];
             add(span, offset, parent);
             int right = child;
-            while (right < end && offset(right) == parent && isLeft(children[right])) {
+            while (right < end && offsets[right] == parent && isLeft(children[right])) {
                 right++;
             }
             push(span, parent, right, true);
@@ -246,7 +216,7 @@ final class OrderBuilder {
         long parent = names[span] + offset;
         int end = child;
         int rest = child;
-        while (end < childrenOf[span + 2] && offset(end) == offset) {
+        while (end < childrenOf[span + 2] && offsets[end] == offset) {
             long right = names[children[end]];
             end++;
             if (goesOn && Siblings.compare(right, parent + 1, parent, authors) < 0) {
