@@ -17,9 +17,12 @@ enum PagePart {
     PLAIN(Section.PLAIN),
     SERVICE(Section.SERVICE),
     EVENTS(Section.EVENTS),
+    UPKEEP(Section.UPKEEP),
+    DOCUMENTS(Section.DOCUMENTS),
     UPDATES(Section.UPDATES, Section.TEXT),
     OBJECTS(Section.OBJECTS, Section.STORAGE),
     NODES(Section.PAIR, Section.CLUSTER),
+    WRITES(Section.WRITES),
     CONFIRMED(Section.CONFIRMED),
     LIBRARIES(Section.WORKLOADS),
     CACHE(Section.CACHE),
@@ -51,7 +54,10 @@ enum PagePart {
 
     /** Returns whether a run without {@code --only} measures it. Such a run keeps the stored figures of the other parts. */
     boolean isMeasuredByDefault() {
-        return this != KEYSTROKES && this != CONFIRMED && this != PLAIN && this != SERVICE && this != EVENTS;
+        return switch (this) {
+            case PLAIN, SERVICE, EVENTS, UPKEEP, DOCUMENTS, WRITES, CONFIRMED, KEYSTROKES -> false;
+            case UPDATES, OBJECTS, NODES, LIBRARIES, CACHE, SPACES, CLIENTS, EDITORS -> true;
+        };
     }
 
     List<Cell> cells(PerformancePage page) {
@@ -79,6 +85,9 @@ enum PagePart {
                         Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),
                         Probe.storage(OBJECT_COUNT).briefly(13));
             case NODES -> List.of(Probe.PAIRS.briefly(15), Probe.CLUSTERS.briefly(40));
+            case UPKEEP -> List.of(Probe.UPKEEP);
+            case DOCUMENTS -> List.of(Probe.DOCUMENTS);
+            case WRITES -> List.of(Probe.WRITES);
             case CONFIRMED -> List.of(Probe.CONFIRMED);
             case LIBRARIES -> List.of(Probe.SIZES.briefly(4));
             case CLIENTS -> List.of(Probe.CLIENTS);

@@ -6,8 +6,10 @@ import java.util.stream.Stream;
 import org.crdt4j.benchmarks.change.ChangeProbe;
 import org.crdt4j.benchmarks.curve.HeapProbe;
 import org.crdt4j.benchmarks.delivery.BufferProbe;
+import org.crdt4j.benchmarks.documents.DocumentsProbe;
 import org.crdt4j.benchmarks.editors.EditorsProbe;
 import org.crdt4j.benchmarks.editors.KeystrokesProbe;
+import org.crdt4j.benchmarks.events.UpkeepProbe;
 import org.crdt4j.benchmarks.network.ClusterProbe;
 import org.crdt4j.benchmarks.network.ConfirmProbe;
 import org.crdt4j.benchmarks.network.PairProbe;
@@ -21,6 +23,7 @@ import org.crdt4j.benchmarks.text.TextSizes;
 import org.crdt4j.benchmarks.workload.AllocationProbe;
 import org.crdt4j.benchmarks.workload.SizeProbe;
 import org.crdt4j.benchmarks.worst.WorstProbe;
+import org.crdt4j.benchmarks.writes.WritesProbe;
 
 /**
  * A program that measures sizes or times without JMH. Its first argument is the file for the results.
@@ -57,6 +60,15 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 66);
     /** Clusters of several libraries. */
     static final Probe CLUSTERS = new Probe("clusters", ClusterProbe.class.getName(), List.of(), 240);
+
+    /** The processor time of a write at two nodes together. */
+    static final Probe WRITES = new Probe("the processor time of writes", WritesProbe.class.getName(), List.of(), 80);
+
+    /** Texts and a tree beside those of Loro and Yjs. */
+    static final Probe DOCUMENTS = new Probe("texts and trees", DocumentsProbe.class.getName(), List.of(), 120);
+
+    /** The upkeep of a fleet, and the first read of a feed. */
+    static final Probe UPKEEP = new Probe("upkeep and first reads", UpkeepProbe.class.getName(), List.of(), 50);
 
     /** Writes that wait for a peer. */
     static final Probe CONFIRMED = new Probe("confirmed writes", ConfirmProbe.class.getName(), List.of(), 50);

@@ -3,12 +3,10 @@ package org.crdt4j.benchmarks.editors;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import org.crdt4j.benchmarks.support.Npm;
 
 /** The servers, and how they are started in a working directory. */
 enum Contender {
@@ -21,14 +19,7 @@ enum Contender {
 
     /** Installs the peers from npm. */
     static void install(Path directory) throws IOException, InterruptedException {
-        for (String file : List.of("package.json", "package-lock.json", "peers.js")) {
-            try (InputStream content = Objects.requireNonNull(Contender.class.getResourceAsStream(file))) {
-                Files.copy(content, directory.resolve(file));
-            }
-        }
-        await(start(
-                directory,
-                List.of("npm", "ci", "--loglevel=error", "--prefer-offline", "--ignore-scripts", "--no-audit")));
+        Npm.install(Contender.class, "peers.js", directory);
     }
 
     /** Takes the pages into the storage of each server. Hocuspocus reads them where they are. */

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
+import org.crdt4j.benchmarks.support.WorkingDirectory;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.YText;
 
@@ -41,9 +42,9 @@ public final class EditorsProbe {
     public static void main(String[] arguments) throws Exception {
         int[] numbers = Stream.of(arguments).skip(1).mapToInt(Integer::parseInt).toArray();
         Sizes sizes = new Sizes(numbers[0], numbers[1], numbers[2], numbers[3], numbers[4]);
-        try (WorkingDirectory directory = new WorkingDirectory()) {
+        try (WorkingDirectory directory = new WorkingDirectory("crdt-editors")) {
             Files.writeString(
-                    Path.of(arguments[0]), measure(directory.path, sizes).toString());
+                    Path.of(arguments[0]), measure(directory.path(), sizes).toString());
         }
     }
 

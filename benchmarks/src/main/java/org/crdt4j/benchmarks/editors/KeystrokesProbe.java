@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
+import org.crdt4j.benchmarks.support.WorkingDirectory;
 
 /**
  * Measures the processor time that each server takes for a keystroke: directly after its start, and after a warm-up with two and with 100
@@ -32,9 +33,9 @@ public final class KeystrokesProbe {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         int[] numbers = Stream.of(arguments).skip(1).mapToInt(Integer::parseInt).toArray();
         Counts counts = new Counts(numbers[0], numbers[1], numbers[2], numbers[3], numbers[4]);
-        try (WorkingDirectory directory = new WorkingDirectory()) {
-            Contender.install(directory.path);
-            measure(directory.path, counts, Path.of(arguments[0]));
+        try (WorkingDirectory directory = new WorkingDirectory("crdt-editors")) {
+            Contender.install(directory.path());
+            measure(directory.path(), counts, Path.of(arguments[0]));
         }
     }
 

@@ -7,6 +7,7 @@ import static org.crdt4j.benchmarks.report.Section.CLIENTS;
 import static org.crdt4j.benchmarks.report.Section.CLUSTER;
 import static org.crdt4j.benchmarks.report.Section.CONFIRMED;
 import static org.crdt4j.benchmarks.report.Section.DELIVERY;
+import static org.crdt4j.benchmarks.report.Section.DOCUMENTS;
 import static org.crdt4j.benchmarks.report.Section.EDITORS;
 import static org.crdt4j.benchmarks.report.Section.ELEMENTS;
 import static org.crdt4j.benchmarks.report.Section.EVENTS;
@@ -23,9 +24,11 @@ import static org.crdt4j.benchmarks.report.Section.STORAGE;
 import static org.crdt4j.benchmarks.report.Section.TEXT;
 import static org.crdt4j.benchmarks.report.Section.TREE;
 import static org.crdt4j.benchmarks.report.Section.UPDATES;
+import static org.crdt4j.benchmarks.report.Section.UPKEEP;
 import static org.crdt4j.benchmarks.report.Section.VALUES;
 import static org.crdt4j.benchmarks.report.Section.WORKLOADS;
 import static org.crdt4j.benchmarks.report.Section.WORST;
+import static org.crdt4j.benchmarks.report.Section.WRITES;
 
 import java.util.Arrays;
 import java.util.Optional;
@@ -321,6 +324,22 @@ public enum Measure {
     EVENT_PAGE(EVENTS, "events", "a page of 20", "EventCosts.page"),
     EVENT_POST_PAGE(EVENTS, "events", "a post, then a page", "EventCosts.postAndPage"),
 
+    FLEET_UPKEEP(UPKEEP, "upkeep", "LatestValues.upkeep of N drivers", "fleet-upkeep"),
+    FLEET_UPKEEP_GARBAGE(UPKEEP, "upkeep", "bytes that this upkeep allocates", "fleet-upkeep-garbage"),
+    FEED_FIRST_PAGE(UPKEEP, "upkeep", "the first page of N posts", "feed-first-page"),
+    FEED_FIRST_PAGE_GARBAGE(UPKEEP, "upkeep", "bytes that this page allocates", "feed-first-page-garbage"),
+
+    WRITE_COST(WRITES, "writes", "processor time of a put", "write-cost"),
+    WRITE_COST_STORED(WRITES, "writes", "the same with PROCESS_CRASH", "write-cost-stored"),
+
+    SESSION_REPLAY(DOCUMENTS, "documents", "replay a session", "session-replay"),
+    SESSION_EVENTS(DOCUMENTS, "documents", "replay a session, with a commit for each edit", "session-events"),
+    SESSION_BYTES(DOCUMENTS, "documents", "bytes of the saved text", "session-bytes"),
+    SESSION_LOAD(DOCUMENTS, "documents", "load the text, read it and edit it", "session-load"),
+    SESSION_MERGE(DOCUMENTS, "documents", "load the text, merge a late edit and read it", "session-merge"),
+    MOVED_TREE_BYTES(DOCUMENTS, "documents", "bytes of the saved tree", "moved-tree-bytes"),
+    MOVED_TREE_LOAD(DOCUMENTS, "documents", "load the tree and move a node", "moved-tree-load"),
+
     CACHE_HIT(CACHE, "cache", "a hit", "CacheHit.ours"),
     CACHE_PLAIN(CACHE, "cache", "a hit in Caffeine", "CacheHit.caffeine"),
 
@@ -351,7 +370,11 @@ public enum Measure {
     private final String workload;
     private final String title;
     private final String key;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a record of an enum and a number
     private final Target smallTarget;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a record of an enum and a number
     private final Target target;
 
     Measure(Section section, String workload, String title, String key) {

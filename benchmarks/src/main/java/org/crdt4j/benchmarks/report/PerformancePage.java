@@ -31,7 +31,7 @@ public final class PerformancePage {
     private static final MathContext PRECISION = new MathContext(2);
 
     /* Plain code does less work, and KRYO is this library in the Kryo of an application. */
-    private static final List<String> NO_RIVALS = List.of(Comparison.FLOOR, "KRYO");
+    private static final List<String> NO_RIVALS = List.of(Comparison.FLOOR, "PAUSING_FLOOR", "KRYO");
 
     /**
      * A figure that the page shows.

@@ -45,6 +45,12 @@ public enum Section {
     PLAIN(Kind.PAGE, "A plain set"),
     /** The classes for late events. */
     EVENTS(Kind.PAGE, "An event among N live entries"),
+    /** The calls of those classes that look at all entries. */
+    UPKEEP(Kind.PAGE, "The upkeep and the first read of N entries"),
+    /** The processor time of a write at two nodes together. */
+    WRITES(Kind.PAGE, "One of N writes a second, at both nodes"),
+    /** Texts and trees beside those of Loro and Yjs. */
+    DOCUMENTS(Kind.PAGE, "A text or a tree after N edits"),
     /** The cache of the Spring Boot starter. */
     CACHE(Kind.PAGE, "A cache hit"),
     /** Our server for Yjs beside those of npm. */

@@ -48,18 +48,18 @@ public class AutomergeTextBenchmark {
     }
 
     /** Returns a document with one transaction for each patch. */
-    static Document typed(List<RecordedSession.Patch> patches) {
+    static Document typed(List<Recording.Patch> patches) {
         Document document = created();
         ObjectId text = textOf(document);
         patches.forEach(patch -> apply(patch, document, text));
         return document;
     }
 
-    private static Document typed(List<RecordedSession.Patch> patches, List<byte[]> updates) {
+    private static Document typed(List<Recording.Patch> patches, List<byte[]> updates) {
         Document document = created();
         ObjectId text = textOf(document);
         updates.add(document.encodeChangesSince(new ChangeHash[0]));
-        for (RecordedSession.Patch patch : patches) {
+        for (Recording.Patch patch : patches) {
             ChangeHash[] before = document.getHeads();
             apply(patch, document, text);
             updates.add(document.encodeChangesSince(before));
@@ -80,7 +80,7 @@ public class AutomergeTextBenchmark {
         return ((AmValue.Text) document.get(ObjectId.ROOT, "text").orElseThrow()).getId();
     }
 
-    private static void apply(RecordedSession.Patch patch, Document document, ObjectId text) {
+    private static void apply(Recording.Patch patch, Document document, ObjectId text) {
         try (Transaction transaction = document.startTransaction()) {
             transaction.spliceText(text, patch.position(), patch.deleted(), patch.inserted());
             transaction.commit();

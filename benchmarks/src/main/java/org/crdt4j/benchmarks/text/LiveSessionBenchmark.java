@@ -38,7 +38,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class LiveSessionBenchmark {
 
     /** A change of an author, made after receiving some changes of the other. */
-    private record Change(int author, List<Integer> received, List<RecordedSession.Patch> patches) {}
+    private record Change(int author, List<Integer> received, List<Recording.Patch> patches) {}
 
     private final List<Change> changes = new ArrayList<>();
     private int authors;
@@ -61,27 +61,27 @@ public class LiveSessionBenchmark {
     }
 
     private void read(ByteArrayInputStream bytes) throws IOException {
-        end = RecordedSession.text(bytes);
-        int count = RecordedSession.number(bytes);
+        end = Recording.text(bytes);
+        int count = Recording.number(bytes);
         List<List<Integer>> parents = new ArrayList<>();
         List<BitSet> known = new ArrayList<>();
         for (int index = 0; index < count; index++) {
-            int author = RecordedSession.number(bytes);
+            int author = Recording.number(bytes);
             authors = Math.max(authors, author + 1);
             while (known.size() < authors) {
                 known.add(new BitSet());
             }
             List<Integer> before = new ArrayList<>();
-            for (int more = RecordedSession.number(bytes); more > 0; more--) {
-                before.add(index - RecordedSession.number(bytes));
+            for (int more = Recording.number(bytes); more > 0; more--) {
+                before.add(index - Recording.number(bytes));
             }
             parents.add(before);
             List<Integer> received = missing(before, parents, known.get(author));
             known.get(author).set(index);
-            List<RecordedSession.Patch> patches = new ArrayList<>();
-            for (int more = RecordedSession.number(bytes); more > 0; more--) {
-                patches.add(new RecordedSession.Patch(
-                        RecordedSession.number(bytes), RecordedSession.number(bytes), RecordedSession.text(bytes)));
+            List<Recording.Patch> patches = new ArrayList<>();
+            for (int more = Recording.number(bytes); more > 0; more--) {
+                patches.add(
+                        new Recording.Patch(Recording.number(bytes), Recording.number(bytes), Recording.text(bytes)));
             }
             changes.add(new Change(author, received, patches));
         }
@@ -119,9 +119,8 @@ public class LiveSessionBenchmark {
             change.received.forEach(index -> text.join(deltas.get(index)));
             deltas.add(
                     change.patches.size() == 1
-                            ? RecordedSession.apply(change.patches.get(0), text)
-                            : text.inOneDelta(
-                                    () -> change.patches.forEach(patch -> RecordedSession.apply(patch, text))));
+                            ? change.patches.get(0).applyTo(text)
+                            : text.inOneDelta(() -> change.patches.forEach(patch -> patch.applyTo(text))));
         }
         return texts;
     }

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.text;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.zip.GZIPInputStream;
+import org.crdt4j.benchmarks.text.Recording.Patch;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
@@ -23,15 +19,12 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The session of one author, and the resulting text in several forms. NOTICE.md beside the file describes its origin and format. */
+/** The recorded paper, and the resulting text in several forms. */
 @State(Scope.Benchmark)
 public class RecordedSession {
 
     /** The number of edits. */
     public static final int KEYSTROKES = 259_778;
-
-    /** Text that was deleted at a position, and text then inserted there. */
-    record Patch(int position, int deleted, String inserted) {}
 
     final List<Patch> patches = new ArrayList<>();
     final List<Causal<SequenceStore>> deltas = new ArrayList<>();
@@ -43,25 +36,14 @@ public class RecordedSession {
         return new Text(ReplicaContext.of(ReplicaId.of(replica), new HybridClock(() -> Instant.EPOCH)));
     }
 
-    static Causal<SequenceStore> apply(Patch patch, Text text) {
-        if (patch.deleted == 0) {
-            return text.insert(patch.position, patch.inserted);
-        }
-        int end = patch.position + patch.deleted;
-        return patch.inserted.isEmpty()
-                ? text.delete(patch.position, end)
-                : text.replace(patch.position, end, patch.inserted);
-    }
-
     /** Reads the session, and replays it once. */
     @Setup
     public void read() throws IOException {
-        try (InputStream file = Objects.requireNonNull(
-                RecordedSession.class.getResourceAsStream("automerge-paper.session.gz"), "the session")) {
-            read(new ByteArrayInputStream(new GZIPInputStream(file).readAllBytes()));
-        }
+        Recording recording = Recording.read(Recording.PAPER);
+        patches.addAll(recording.patches());
+        end = recording.end();
         Text text = text(1);
-        patches.forEach(patch -> deltas.add(apply(patch, text)));
+        patches.forEach(patch -> deltas.add(patch.applyTo(text)));
         DeltaEncoder<Causal<SequenceStore>> encoder = Codec.standard().encoder(Text.type());
         deltas.forEach(delta -> updates.add(encoder.encode(delta)));
         saved = Codec.standard().encode(Text.type(), text.state());
@@ -71,40 +53,11 @@ public class RecordedSession {
     /** Makes the edits from one number up to another. */
     public void type(ReplicatedText text, int from, int to) {
         for (Patch patch : patches.subList(from, to)) {
-            text.replace(patch.position, patch.position + patch.deleted, patch.inserted);
+            patch.applyTo(text);
         }
     }
 
     void check(String typed) {
-        if (!typed.equals(end)) {
-            throw new IllegalStateException("the session does not lead to its text");
-        }
-    }
-
-    private void read(ByteArrayInputStream bytes) throws IOException {
-        end = text(bytes);
-        for (int left = number(bytes); left > 0; left--) {
-            number(bytes); // the author
-            for (int parents = number(bytes); parents > 0; parents--) {
-                number(bytes);
-            }
-            for (int more = number(bytes); more > 0; more--) {
-                patches.add(new Patch(number(bytes), number(bytes), text(bytes)));
-            }
-        }
-    }
-
-    static int number(ByteArrayInputStream bytes) {
-        int next = bytes.read();
-        int number = next & 0x7F;
-        for (int shift = 7; next > 0x7F; shift += 7) {
-            next = bytes.read();
-            number |= (next & 0x7F) << shift;
-        }
-        return number;
-    }
-
-    static String text(ByteArrayInputStream bytes) throws IOException {
-        return new String(bytes.readNBytes(number(bytes)), StandardCharsets.UTF_8);
+        new Recording(patches, end).check(typed);
     }
 }

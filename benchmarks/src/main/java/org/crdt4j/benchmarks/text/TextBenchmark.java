@@ -36,7 +36,7 @@ public class TextBenchmark {
     @OperationsPerInvocation(RecordedSession.KEYSTROKES)
     public Object gapBuffer(RecordedSession session) {
         GapBuffer text = new GapBuffer();
-        for (RecordedSession.Patch patch : session.patches) {
+        for (Recording.Patch patch : session.patches) {
             text.replace(patch.position(), patch.deleted(), patch.inserted());
         }
         return text;
@@ -47,8 +47,8 @@ public class TextBenchmark {
     @OperationsPerInvocation(RecordedSession.KEYSTROKES)
     public Object type(RecordedSession session) {
         Text text = RecordedSession.text(1);
-        for (RecordedSession.Patch patch : session.patches) {
-            RecordedSession.apply(patch, text);
+        for (Recording.Patch patch : session.patches) {
+            patch.applyTo(text);
         }
         return text;
     }
@@ -69,8 +69,8 @@ public class TextBenchmark {
         Text text = RecordedSession.text(1);
         List<byte[]> updates = new ArrayList<>(session.patches.size());
         DeltaEncoder<Causal<SequenceStore>> encoder = Codec.standard().encoder(Text.type());
-        for (RecordedSession.Patch patch : session.patches) {
-            updates.add(encoder.encode(RecordedSession.apply(patch, text)));
+        for (Recording.Patch patch : session.patches) {
+            updates.add(encoder.encode(patch.applyTo(text)));
         }
         return updates;
     }
@@ -93,7 +93,7 @@ public class TextBenchmark {
     public Object typeAtReplica(RecordedSession session) {
         try (Replica replica = Replica.builder("writer").open()) {
             ReplicatedText text = replica.text("paper");
-            for (RecordedSession.Patch patch : session.patches) {
+            for (Recording.Patch patch : session.patches) {
                 text.replace(patch.position(), patch.position() + patch.deleted(), patch.inserted());
             }
             return text.length();

@@ -30,7 +30,7 @@ public class TextPeersBenchmark {
 
     private static final int FIRST = 5_000;
 
-    private static List<RecordedSession.Patch> first(RecordedSession session) {
+    private static List<Recording.Patch> first(RecordedSession session) {
         return session.patches.subList(0, FIRST);
     }
 
@@ -46,7 +46,7 @@ public class TextPeersBenchmark {
     @OperationsPerInvocation(FIRST)
     public Object ours(RecordedSession session) {
         Text text = RecordedSession.text(1);
-        first(session).forEach(patch -> RecordedSession.apply(patch, text));
+        first(session).forEach(patch -> patch.applyTo(text));
         return text;
     }
 
@@ -63,7 +63,7 @@ public class TextPeersBenchmark {
     @OperationsPerInvocation(FIRST)
     public int wurmloch(RecordedSession session) {
         RGA<Character> text = new RGA<>("node", "text", PublishProcessor.create(), PublishProcessor.create());
-        for (RecordedSession.Patch patch : first(session)) {
+        for (Recording.Patch patch : first(session)) {
             for (int left = patch.deleted(); left > 0; left--) {
                 text.remove(patch.position());
             }

@@ -32,7 +32,7 @@ public final class TextSizes {
                 session.updates.stream().mapToLong(update -> update.length).sum();
         entries.add(Results.entry(Measure.TEXT_UPDATE_BYTES, 0, OURS, THOUSAND * updates / session.updates.size()));
         Text text = RecordedSession.text(1);
-        session.patches.forEach(patch -> RecordedSession.apply(patch, text));
+        session.patches.forEach(patch -> patch.applyTo(text));
         GapBuffer floor = new GapBuffer();
         session.patches.forEach(patch -> floor.replace(patch.position(), patch.deleted(), patch.inserted()));
         entries.add(Results.entry(Measure.TEXT_HEAP, 0, OURS, heap(text)));

@@ -154,7 +154,7 @@ public final class YjsProbe {
 
     private YDocument typeInto(YDocument document) {
         YText text = document.text("paper");
-        for (RecordedSession.Patch patch : session.patches) {
+        for (Recording.Patch patch : session.patches) {
             document.update(() -> {
                 if (patch.deleted() > 0) {
                     text.delete(patch.position(), patch.deleted());

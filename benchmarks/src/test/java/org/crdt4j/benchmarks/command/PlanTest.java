@@ -115,13 +115,16 @@ class PlanTest {
     }
 
     @Test
-    void onlyFivePartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
+    void onlyEightPartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
         for (PagePart part : PagePart.values()) {
             assertEquals(
                     part != PagePart.KEYSTROKES
                             && part != PagePart.CONFIRMED
                             && part != PagePart.PLAIN
                             && part != PagePart.EVENTS
+                            && part != PagePart.UPKEEP
+                            && part != PagePart.WRITES
+                            && part != PagePart.DOCUMENTS
                             && part != PagePart.SERVICE,
                     Request.parse(List.of("--page")).wants(part),
                     part::title);

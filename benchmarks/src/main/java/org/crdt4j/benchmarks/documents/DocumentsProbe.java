@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.documents;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.benchmarks.report.Results;
+import org.crdt4j.benchmarks.support.WorkingDirectory;
+import org.crdt4j.benchmarks.text.Recording;
+
+/**
+ * Replays, saves and loads recorded texts and a tree, in turns with Loro and Yjs. A time is the processor time of the whole process, and the
+ * best of several turns.
+ */
+public final class DocumentsProbe {
+    private static final String OURS = "OURS";
+    private static final String LORO = "LORO";
+    private static final String YJS = "YJS";
+
+    /**
+     * How much is measured.
+     *
+     * @param sessions the names of the recorded sessions
+     * @param moves the moves in the tree, which has a tenth as many nodes
+     * @param warmUp how long each job is repeated before the turns
+     * @param turn how long each job is repeated in a turn
+     * @param turns the number of turns
+     */
+    record Extent(List<String> sessions, int moves, Duration warmUp, Duration turn, int turns) {}
+
+    private final JsonArray entries = new JsonArray();
+    private final Rivals rivals;
+    private final Extent extent;
+
+    private DocumentsProbe(Rivals rivals, Extent extent) {
+        this.rivals = rivals;
+        this.extent = extent;
+    }
+
+    /** Runs the program. Its argument is the file to write. */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Extent extent = new Extent(
+                List.of(Recording.PAPER, Recording.PROGRAM), 100_000, Duration.ofSeconds(2), Duration.ofMillis(400), 3);
+        try (WorkingDirectory directory = new WorkingDirectory("crdt-documents")) {
+            Files.writeString(Path.of(arguments[0]), new Gson().toJson(measure(directory.path(), extent)));
+        }
+    }
+
+    static JsonArray measure(Path directory, Extent extent) throws IOException, InterruptedException {
+        try (Rivals rivals = new Rivals(directory)) {
+            DocumentsProbe probe = new DocumentsProbe(rivals, extent);
+            for (String name : extent.sessions()) {
+                probe.text(Recording.read(name));
+            }
+            probe.tree(TreeMoves.of(extent.moves() / 10, extent.moves()));
+            return probe.entries;
+        }
+    }
+
+    private void text(Recording session) throws IOException {
+        int size = session.patches().size();
+        List<String> libraries = List.of(LORO, YJS);
+        OurDocuments.SavedText saved = OurDocuments.save(session);
+        entries.add(Results.entry(Measure.SESSION_BYTES, size, OURS, saved.state().length));
+        for (String library : libraries) {
+            entries.add(Results.entry(Measure.SESSION_BYTES, size, library, rivals.save(library, "text", session)));
+        }
+        compare(Measure.SESSION_REPLAY, size, () -> OurDocuments.replay(session), libraries, "replay");
+        compare(Measure.SESSION_EVENTS, size, () -> OurDocuments.replayAsEvents(session), libraries, "replayAsEvents");
+        compare(Measure.SESSION_LOAD, size, () -> OurDocuments.load(saved, session), libraries, "load");
+        compare(
+                Measure.SESSION_MERGE,
+                size,
+                () -> OurDocuments.loadAndMerge(saved, session),
+                libraries,
+                "loadAndMerge");
+    }
+
+    private void tree(TreeMoves moves) throws IOException {
+        int size = moves.moved().size();
+        byte[] saved = OurDocuments.saveTree(moves);
+        entries.add(Results.entry(Measure.MOVED_TREE_BYTES, size, OURS, saved.length));
+        entries.add(Results.entry(Measure.MOVED_TREE_BYTES, size, LORO, rivals.save(LORO, "tree", moves)));
+        compare(Measure.MOVED_TREE_LOAD, size, () -> OurDocuments.loadTree(saved, moves), List.of(LORO), "load");
+    }
+
+    private void compare(Measure measure, int size, Runnable ours, List<String> libraries, String job)
+            throws IOException {
+        Map<String, Work> works = new LinkedHashMap<>();
+        works.put(OURS, OurDocuments.timed(ours));
+        libraries.forEach(library -> works.put(library, rivals.work(library, job)));
+        Map<String, Long> best = new LinkedHashMap<>();
+        for (int turn = 0; turn <= extent.turns(); turn++) {
+            for (Map.Entry<String, Work> work : works.entrySet()) {
+                long time = work.getValue().repeatFor(turn == 0 ? extent.warmUp() : extent.turn());
+                best.merge(work.getKey(), time, Math::min);
+            }
+        }
+        best.forEach((library, time) -> entries.add(Results.time(measure, size, library, time)));
+    }
+}
