@@ -17,6 +17,7 @@ import org.crdt4j.replica.compaction.Unattended;
 import org.crdt4j.replica.exchange.Incoming;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.expiry.Expiry;
+import org.crdt4j.replica.identity.IdentityWarning;
 import org.crdt4j.replica.identity.RetirementCoordinator;
 import org.crdt4j.replica.identity.UnconfirmedEvents;
 import org.crdt4j.replica.inspect.Explanations;
@@ -132,7 +133,7 @@ final class ReplicaWiring {
          * - Retirement and handover settle the identity before rights and mending make events. A replica with an event can adopt no identity.
          * - Automation follows retirement, so that compaction stops waiting for the replicas that are retired.
          * - Unattended compaction follows the parts that change objects, and the journal is last, so that a snapshot has all their changes.
-         * Reclaiming, conflicts, late changes and the warning about traces only report. */
+         * Reclaiming, conflicts, late changes and the warnings about traces and identities only report. */
         upkeep = Upkeep.inOrder(
                 lock,
                 clock,
@@ -146,6 +147,7 @@ final class ReplicaWiring {
                 automation,
                 role.lateChanges,
                 role.traceWarning,
+                role.hasHost ? Upkeep.NONE : new IdentityWarning(name, state, succession::hasData, succession::running),
                 mending,
                 role.unattended,
                 journal);

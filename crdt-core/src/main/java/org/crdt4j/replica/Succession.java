@@ -62,6 +62,11 @@ public final class Succession {
         return () -> members = Collections::emptyMap;
     }
 
+    /* how many members of the node run */
+    int running() {
+        return Collections.frequency(members.get().values(), true);
+    }
+
     MemberIdentities members() {
         return handover.among(members.get());
     }

@@ -271,7 +271,7 @@ public final class RetirementCoordinator implements Upkeep {
             LOGGER.log(
                     Level.WARNING,
                     "about {0} identities have changed this data, and synchronisation fails at maxReplicas = {1},"
-                            + " or when their entries in one message exceed maxItems. Raise these limits at every replica. To add fewer identities, give processes a storage,"
+                            + " or when their entries in one message exceed maxItems. Raise these limits at every replica. To add fewer identities, give processes a storage that they use again,"
                             + " or stop them with leave()",
                     identitiesSoFar,
                     most);

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.identity;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
+
+/** Logs once that the identities of ended processes pile up, and names the causes. Guarded by the replica's lock. */
+public final class IdentityWarning implements Upkeep {
+
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
+
+    /* Three processes reach this after 100 deployments. A counter that all of them have changed then takes about 7 kB. */
+    private static final int MANY = 300;
+
+    private final String replica;
+    private final ReplicaState state;
+    private final BooleanSupplier hasData;
+    private final IntSupplier running;
+    private boolean hasWarned;
+
+    /**
+     * Creates the warning for a replica.
+     *
+     * @param hasData false while its node is joining, and may not know the members yet
+     * @param running how many members of its cluster run; 0 without a node
+     */
+    public IdentityWarning(String replica, ReplicaState state, BooleanSupplier hasData, IntSupplier running) {
+        this.replica = replica;
+        this.state = state;
+        this.hasData = hasData;
+        this.running = running;
+    }
+
+    /* Retired identities count too, since they stay in the objects that they changed. */
+    @Override
+    public void beforeDigest() {
+        if (hasWarned) {
+            return;
+        }
+        int identities = state.version().size();
+        if (identities < MANY || !hasData.getAsBoolean() || identities - running.getAsInt() < MANY) {
+            return;
+        }
+        hasWarned = true;
+        LOGGER.log(
+                Level.WARNING,
+                "{0}: {1} identities have changed this data, and each stays in every counter that it has changed, also when it is"
+                        + " retired. Unless you have that many replicas, your processes leave identities behind. That has three causes: a"
+                        + " process without a storage is killed instead of ending with leave(); it writes before awaitData has"
+                        + " returned true; or its storage is not used again, as on a volume that is empty at each start",
+                replica,
+                identities);
+    }
+
+    @Override
+    public void beforeDeltas(VersionVector seen) {
+        beforeDigest();
+    }
+}
