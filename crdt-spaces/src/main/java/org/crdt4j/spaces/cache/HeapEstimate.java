@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.cache;
 
+import org.crdt4j.platform.ObjectSizes;
+
 /**
  * An upper bound for the heap of a space or a shard: what was last measured, and the most that the messages since can have added. Changes often
  * replace each other, so it is measured again when the bound has doubled. Not thread-safe.
@@ -8,16 +10,16 @@ package org.crdt4j.spaces.cache;
 public final class HeapEstimate {
 
     /* what the measurement leaves out: the parts of a replica that do not grow, and those of this module */
-    private static final long HEAP_OF_A_SPACE = 5_500;
+    private static final long HEAP_OF_A_SPACE = ObjectSizes.scaled(5_500);
 
     /* A multimap of small numbers takes 35 bytes for an encoded one, most types about 12, and a long text 1. */
-    private static final long MOST_HEAP_OF_A_BYTE = 40;
-    private static final long USUAL_HEAP_OF_A_BYTE = 12;
+    private static final long MOST_HEAP_OF_A_BYTE = ObjectSizes.scaled(40);
+    private static final long USUAL_HEAP_OF_A_BYTE = ObjectSizes.scaled(12);
     private static final long HEAP_OF_AN_UNCONFIRMED_BYTE = 3;
     /* In a small space the first change of each object dominates: 64 bytes for an encoded one in an operation-based text. */
     private static final long SMALL_BYTES = 1 << 10;
-    private static final long MOST_HEAP_OF_A_FIRST_BYTE = 80;
-    private static final long HEAP_OF_AN_EMPTY_STATE = 2_200;
+    private static final long MOST_HEAP_OF_A_FIRST_BYTE = ObjectSizes.scaled(80);
+    private static final long HEAP_OF_AN_EMPTY_STATE = ObjectSizes.scaled(2_200);
 
     private static final long LEAST_GROWTH = 4 << 10;
     private static final long LOOSE = 8;
