@@ -40,7 +40,7 @@ enum Contender {
         List<String> command = new ArrayList<>();
         if (this == OURS) {
             List<String> classes = new ArrayList<>();
-            for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
                 classes.add(Path.of(entry).toAbsolutePath().toString());
             }
             command.addAll(List.of(
