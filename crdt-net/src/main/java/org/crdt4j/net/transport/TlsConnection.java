@@ -44,11 +44,15 @@ final class TlsConnection implements Transport.Connection {
     /** The session of the accepting side, kept because a socket no longer has one after a failed handshake. */
     private volatile @Nullable SSLSession begun;
 
+    /** Whether the other end has accepted this one; the dialing side learns that with its first read. */
+    private volatile boolean isAccepted;
+
     TlsConnection(SSLContext context, LongSupplier clock, TcpTransport.TcpConnection tcp, boolean dialed) {
         this.context = context;
         this.clock = clock;
         this.tcp = tcp;
         this.dialed = dialed;
+        isAccepted = !dialed;
     }
 
     @Override
@@ -181,9 +185,11 @@ final class TlsConnection implements Transport.Connection {
             return tcp.read(buffer);
         }
         try {
-            return open.getInputStream().read(buffer);
+            int count = open.getInputStream().read(buffer);
+            isAccepted = true;
+            return count;
         } catch (SSLException e) {
-            throw TlsRefusal.of(e, open.getSession());
+            throw isAccepted ? TlsRefusal.ofOpenLink(e, open.getSession()) : TlsRefusal.of(e, open.getSession());
         }
     }
 

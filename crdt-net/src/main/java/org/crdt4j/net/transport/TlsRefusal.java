@@ -55,6 +55,19 @@ final class TlsRefusal {
                 : AuthenticationException.here(RejectReason.BAD_CERTIFICATE, e.getMessage() + refused(e), e);
     }
 
+    /** Does the same for a connection that both ends have accepted. Both are known to speak TLS, so no failure is due to another protocol. */
+    static IOException ofOpenLink(SSLException e, SSLSession session) {
+        IOException failure = of(e, session);
+        if (!(failure instanceof AuthenticationException refusal) || refusal.reason() != RejectReason.UNPROTECTED) {
+            return failure;
+        }
+        // The header of a record is not encrypted, so the JDK may refuse a changed one before it checks the seal.
+        String message = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+        boolean isChanged =
+                message.contains("record size") || message.contains("packet size") || message.contains("unrecognized");
+        return isChanged ? AuthenticationException.here(RejectReason.BAD_SEAL, e.getMessage(), e) : e;
+    }
+
     private static String refused(SSLException e) {
         CertPathValidatorException path = cause(e, CertPathValidatorException.class);
         if (path == null || path.getCertPath() == null || path.getIndex() < 0) {

@@ -3,12 +3,20 @@ package org.crdt4j.net.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
 import org.crdt4j.net.message.FrameDecoder;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.reason.RejectReason;
@@ -71,6 +79,44 @@ final class TlsRefusalTest {
         assertTrue(near.getMessage().contains(dates), near.getMessage());
         assertTrue(far.isByPeer());
         assertTrue(far.getMessage().contains("this node shows " + dates), far.getMessage());
+    }
+
+    /** Lets a connection carry a byte, and returns how its reader fails when these bytes follow on the socket. */
+    private static IOException failureOfOpenLink(byte[] raw) throws Exception {
+        Authority authority = new Authority("test");
+        SSLContext context = authority.context(authority.issue("eu"));
+        TcpTransport tcp = TcpTransport.loopback();
+        try (TcpTransport.TcpEndpoint door = tcp.listen(PeerAddress.parse("127.0.0.1:0"));
+                TcpTransport.TcpConnection wire = tcp.dial(door.address(), TIMEOUT);
+                TlsConnection acceptor = new TlsConnection(context, () -> 0, door.accept(), false)) {
+            TlsConnection dialer = new TlsConnection(context, () -> 0, wire, true);
+            FutureTask<Credentials> accepted = new FutureTask<>(() -> acceptor.authenticate(new byte[0]));
+            new Thread(accepted).start();
+            dialer.authenticate(new byte[0]);
+            accepted.get();
+            dialer.write(new byte[1], 0, 1);
+            assertEquals(1, acceptor.read(new byte[1]));
+            wire.write(raw, 0, raw.length);
+            return assertThrows(IOException.class, () -> acceptor.read(new byte[1]));
+        }
+    }
+
+    @Test
+    void changedHeaderOnAnOpenLink_isABrokenSeal_andNoOtherProtocol() throws Exception {
+        IOException failure = failureOfOpenLink(new byte[] {23, 3, 3, -1, -1});
+        assertEquals(
+                RejectReason.BAD_SEAL,
+                assertInstanceOf(AuthenticationException.class, failure, failure::toString)
+                        .reason());
+    }
+
+    @Test
+    void otherFailureOfAnOpenLink_onlyEndsIt() throws Exception {
+        SSLSession session = SSLContext.getDefault().createSSLEngine().getSession();
+        for (String message : List.of("Connection or outbound has closed", "Received fatal alert: internal_error")) {
+            SSLException failure = new SSLException(message);
+            assertSame(failure, TlsRefusal.ofOpenLink(failure, session));
+        }
     }
 
     @Test
