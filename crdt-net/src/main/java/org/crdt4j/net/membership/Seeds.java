@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * once per lookup. The name is looked up again whenever a seed would be dialed again, and occasionally while one of its addresses has a
  * link, because nodes that started together may each have found a different one.
  *
+ * <p>A seed may also be a load balancer, which leads to another node each time. So a node can {@linkplain #dialAgain dial it again} although
+ * its peer is linked.
+ *
  * @param <A> an address
  */
 public final class Seeds<A> {
@@ -56,6 +59,19 @@ public final class Seeds<A> {
     /** A member is reported as unreachable after this many failures in a row, and after each further such number. */
     private static final int OUT_OF_REACH = 3;
 
+    /** A seed at which one peer has answered so often in a row is probably no load balancer. */
+    private static final int SAME_ANSWERS = 16;
+
+    /** The configured addresses among which {@link #dialAgain} chooses. */
+    public enum Choice {
+        /** Those that have led to two nodes that ran at the same time. */
+        KNOWN_BALANCER,
+        /** Those that have not led to the same peer many times in a row. */
+        POSSIBLE_BALANCER,
+        /** All that have led to a peer. */
+        ANY
+    }
+
     private enum Phase {
         WAITING,
         DIALING,
@@ -78,6 +94,12 @@ public final class Seeds<A> {
 
         /** For a name: whether it resolved to several addresses. */
         private boolean replaced;
+
+        private boolean isBalancer;
+        private boolean isDialedAgain;
+
+        /** How often in a row the peer has answered here. */
+        private int sameAnswers;
 
         private @Nullable ReplicaId peer;
         private int failures;
@@ -304,6 +326,7 @@ public final class Seeds<A> {
         if (seed == null || seed.phase != Phase.DIALING) {
             return null;
         }
+        seed.isDialedAgain = false;
         if (seed.name != null) {
             // The next lookup adds it again if it still belongs to the name.
             seeds.remove(address);
@@ -343,6 +366,46 @@ public final class Seeds<A> {
         }
     }
 
+    /** Notes that an address has led to a node while the one that answered there before still has its link. */
+    public void isBalancer(A address) {
+        Seed<A> seed = seeds.get(address);
+        if (seed != null) {
+            seed.isBalancer = true;
+        }
+    }
+
+    /** Makes one configured address due that has led to a peer, and may lead to another one next time. */
+    public void dialAgain(Choice choice, long now) {
+        List<Seed<A>> candidates = seeds.values().stream()
+                .filter(seed -> !seed.gossiped && seed.peer != null)
+                .filter(seed -> seed.phase == Phase.LINKED || seed.phase == Phase.WAITING)
+                .filter(seed -> switch (choice) {
+                    case KNOWN_BALANCER -> seed.isBalancer;
+                    case POSSIBLE_BALANCER -> seed.sameAnswers < SAME_ANSWERS;
+                    case ANY -> true;
+                })
+                .toList();
+        if (!candidates.isEmpty()) {
+            Seed<A> chosen = candidates.get(random.nextInt(candidates.size()));
+            chosen.phase = Phase.WAITING;
+            chosen.dueAt = now;
+            chosen.isDialedAgain = true;
+        }
+    }
+
+    /** Returns whether {@link #dialAgain} has chosen an address, and the attempt has not ended yet. */
+    public boolean isDialedAgain(A address) {
+        Seed<A> seed = seeds.get(address);
+        return seed != null && seed.isDialedAgain;
+    }
+
+    /** Returns whether an address of a member is being dialed, or waits for the next attempt. */
+    public boolean isTrying(ReplicaId member) {
+        return seeds.values().stream()
+                .anyMatch(seed ->
+                        member.equals(seed.peer) && (seed.phase == Phase.WAITING || seed.phase == Phase.DIALING));
+    }
+
     /** Returns whether a peer was found through the configured list. */
     public boolean isConfigured(ReplicaId peer) {
         return seeds.values().stream().anyMatch(seed -> !seed.gossiped && peer.equals(seed.peer));
@@ -364,6 +427,12 @@ public final class Seeds<A> {
         if (seed != null && seed.gossiped && !peer.equals(seed.peer)) {
             seeds.remove(address);
         } else if (seed != null) {
+            boolean isSame = peer.equals(seed.peer);
+            if (!isSame && seed.phase == Phase.LINKED) {
+                seed.phase = Phase.DIALING; // the previous peer got its link during this attempt
+            }
+            seed.sameAnswers = isSame ? Math.min(SAME_ANSWERS, seed.sameAnswers + 1) : 1;
+            seed.isDialedAgain = false;
             seed.peer = peer;
         }
     }
@@ -436,6 +505,15 @@ public final class Seeds<A> {
         Seed<A> seed = seeds.get(address);
         if (seed != null) {
             seed.dueAt = now;
+        }
+    }
+
+    /** Starts the back-off of an address again; if it has failed, it is due by a time at the latest. */
+    public void forgetFailures(A address, long dueAt) {
+        Seed<A> seed = seeds.get(address);
+        if (seed != null && seed.failures > 0) {
+            seed.failures = 0;
+            seed.dueAt = Math.min(seed.dueAt, dueAt);
         }
     }
 

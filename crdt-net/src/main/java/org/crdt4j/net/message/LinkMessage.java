@@ -19,7 +19,7 @@ public sealed interface LinkMessage {
      *
      * @param version the protocol version of the sender
      * @param identity the identity of the sender
-     * @param attempt increases with each connection that this node dials; of several to the same peer the latest stays
+     * @param attempt increases with each connection that this node dials, and says which link the connection may replace
      */
     record Hello(int version, Identity identity, long attempt) implements LinkMessage {}
 
@@ -28,7 +28,7 @@ public sealed interface LinkMessage {
      *
      * @param version the protocol version of the sender
      * @param identity the identity of the sender
-     * @param attempt the attempt of the {@link Hello}
+     * @param attempt the attempt of the {@link Hello}; its complement if the sender keeps an earlier link in place of this one
      */
     record HelloAck(int version, Identity identity, long attempt) implements LinkMessage {}
 

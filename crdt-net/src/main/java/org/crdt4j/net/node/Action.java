@@ -22,8 +22,9 @@ sealed interface Action {
     /** Have the replica retire members that have been absent for long. */
     record Retire(List<ReplicaId> members) implements Action {}
 
-    /** Log that the node has founded a cluster, although these seeds could not be looked up. */
-    record WarnOfFounding(List<PeerAddress> unresolved) implements Action {}
+    /** Log why the cluster does not form as it should. */
+    record Warn(Consumer<FormationLog> entry) implements Action {}
+
     /** Tell a call that has waited for peers how many it has reached. */
     record EndWait(IntConsumer outcome, int reached) implements Action {}
 

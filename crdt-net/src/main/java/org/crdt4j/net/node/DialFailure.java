@@ -6,7 +6,7 @@ import java.net.UnknownHostException;
 
 /** What a failed attempt to dial says about the address. */
 enum DialFailure {
-    /** No process listens there. */
+    /** No process listens there, or a firewall rejects the connection; the JDK does not tell these apart. */
     REFUSED,
     /** The name has no address, or the name service has failed; the JDK does not tell these apart. */
     UNRESOLVED,

@@ -47,6 +47,7 @@ final class Driver {
     private final Counters counters = new Counters();
     private final Budget unfinished;
     private final NodeLog log;
+    private final LoopbackCheck loopback;
     private final NodeRecorder recorder;
     private final List<NodeListener> listeners;
     private final ListenerThread listenerThread;
@@ -81,6 +82,7 @@ final class Driver {
         unfinished = new Budget(setup.config().limits().unfinishedBytes());
         Participant self = setup.participant();
         log = new NodeLog(self.name(), setup.config().cluster(), this::now);
+        loopback = new LoopbackCheck(log.formation());
         this.recorder = recorder;
         this.listeners = List.copyOf(listeners);
         listenerThread = new ListenerThread(setup.threads());
@@ -103,6 +105,7 @@ final class Driver {
             engine.members().listensAt(told);
             readiness().survey().listensAt(own);
         });
+        loopback.listensAt(bound.address(), setup);
         spawn(() -> accept(bound));
         spawn(this::keepTime);
         if (participant() instanceof Participant.Real) {
@@ -300,12 +303,15 @@ final class Driver {
                 return;
             }
             List<PeerAddress> found = setup.transport().lookUp(seed);
+            loopback.dials(found);
             if (!found.equals(List.of(seed))
                     && !stepFor((engine, now) -> engine.peers().leadsTo(seed, found, now))) {
                 return;
             }
             connection = setup.transport().connect(seed, setup.config().timers().connect());
+            log.formation().dialed(seed, null);
         } catch (IOException | RuntimeException e) {
+            log.formation().dialed(seed, e);
             if (closing.getCount() > 0) {
                 log.unreachable(seed, e);
             }
@@ -516,8 +522,8 @@ final class Driver {
             startDialing(dial.seed());
         } else if (action instanceof Action.Retire retire) {
             spawn(() -> retire(retire.members())); // the timer must not wait for the replica
-        } else if (action instanceof Action.WarnOfFounding warning) {
-            log.founded(warning.unresolved());
+        } else if (action instanceof Action.Warn warn) {
+            warn.entry().accept(log.formation());
         } else if (action instanceof Action.EndWait end) {
             end.outcome().accept(end.reached());
         } else if (action instanceof Action.Tell) {

@@ -146,7 +146,7 @@ final class Engine {
                 dialed,
                 remote,
                 seed,
-                dialed ? ++attempts : 0,
+                seed == null ? 0 : DialAttempt.of(++attempts, peers.missingAt(seed)),
                 new Liveness(config.patience(), dialed, now),
                 new Transfer(config.timers().probe().toNanos()),
                 new Outbox(config.outboxCapacity()));
@@ -213,10 +213,20 @@ final class Engine {
     private void greeting(Link link, LinkMessage message, long now) throws RefusedException {
         if (message instanceof LinkMessage.Hello hello && !link.dialed) {
             checkVersion(hello.version());
-            admit(link, hello.identity(), hello.attempt(), now);
-        } else if (message instanceof LinkMessage.HelloAck ack && link.dialed && ack.attempt() == link.attempt) {
+            checkPeer(link, hello.identity(), hello.attempt(), now);
+            if (keepsLink(hello)) {
+                decline(link, hello, now);
+            } else {
+                admit(link, hello.identity(), hello.attempt(), now);
+            }
+        } else if (message instanceof LinkMessage.HelloAck ack && link.dialed && answers(ack, link)) {
             checkVersion(ack.version());
-            admit(link, ack.identity(), link.attempt, now);
+            checkPeer(link, ack.identity(), link.attempt, now);
+            if (ack.attempt() == link.attempt) {
+                admit(link, ack.identity(), link.attempt, now);
+            } else {
+                declined(link, ack.identity(), now);
+            }
         } else if (message instanceof LinkMessage.Reject reject && link.dialed) {
             rejected(link, reject.reason(), now);
         } else if (message instanceof LinkMessage.Handshake) {
@@ -224,6 +234,32 @@ final class Engine {
         } else {
             throw new RefusedException(RejectReason.UNEXPECTED, message + " in a handshake");
         }
+    }
+
+    private static boolean answers(LinkMessage.HelloAck ack, Link link) {
+        return ack.attempt() == link.attempt || ack.attempt() == DialAttempt.declined(link.attempt);
+    }
+
+    /* A node cannot know who will answer at a name or a load balancer, so a second connection does not show that the first is broken. */
+    private boolean keepsLink(LinkMessage.Hello hello) {
+        Link present = roster().link(hello.identity().replica());
+        return present != null
+                && hello.identity().equals(present.peer)
+                && !DialAttempt.mayReplaceLinkWith(hello.attempt(), self.replica());
+    }
+
+    private void decline(Link link, LinkMessage.Hello hello, long now) {
+        link.control.add(new LinkMessage.HelloAck(Frame.VERSION, self, DialAttempt.declined(hello.attempt())));
+        sendRejectAndEnd(link, RejectReason.DUPLICATE_LINK, now);
+    }
+
+    /* If the link that the peer keeps has ended here, this dial counts as failed, and the next one names the peer. */
+    private void declined(Link link, Identity peer, long now) {
+        peers.answered(link, peer);
+        if (roster().link(peer.replica()) != null) {
+            peers.isLinkedOtherwise(peer, now);
+        }
+        hangUp(link, now);
     }
 
     private static void checkVersion(int version) throws RefusedException {
@@ -250,12 +286,15 @@ final class Engine {
         return shared != null && link.credentials.objection(shared, Frame.introduction(peer)) == null;
     }
 
-    private void admit(Link link, Identity peer, long attempt, long now) throws RefusedException {
+    private void checkPeer(Link link, Identity peer, long attempt, long now) throws RefusedException {
         checkCredentials(link, peer);
         members().checkCluster(link, peer, new LinkMessage.HelloAck(Frame.VERSION, self, attempt));
         if (peers.quarantine().holds(peer.replica(), now)) {
             throw new RefusedException(RejectReason.QUARANTINED, peer.replica() + " has sent damaged bytes");
         }
+    }
+
+    private void admit(Link link, Identity peer, long attempt, long now) {
         Roster.Admission<Link> admission = roster().admit(link, link.dialed, attempt, peer, now);
         peers.answered(link, peer);
         if (admission instanceof Roster.Admission.Welcome<Link> welcome) {

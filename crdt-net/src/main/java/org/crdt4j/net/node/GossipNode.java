@@ -424,7 +424,8 @@ public final class GossipNode implements AutoCloseable {
 
         /**
          * Sets the address under which others reach this node, if it differs from the one on which it listens, for example behind NAT. By
-         * default peers use the address at which they see a node that listens on all interfaces.
+         * default peers use the address at which they see a node that listens on all interfaces. Behind a proxy or a load balancer that is
+         * the address of the balancer, so set the node's own address there.
          *
          * @param host the host, as seen by others
          * @param port the port, as seen by others
@@ -440,7 +441,8 @@ public final class GossipNode implements AutoCloseable {
          * <p>The node tries all addresses of a host name, and looks the name up again every 15 to 30 s, through the JDK's cache
          * ({@code networkaddress.cache.ttl}). It treats the answer of {@code seedsFrom} in the same way. If a load balancer leads to the
          * node itself or to another node without data, the node tries 16 times. If it has reached only itself, it keeps trying after
-         * pauses of up to 30 s.
+         * pauses of up to 30 s. While a member that is alive has no link, the node dials a seed again about once a second, or every 30 s
+         * after the same peer has answered there 16 times in a row. It also dials a seed every 30 s that has led to two running nodes.
          *
          * @param addresses as {@code host:port} or {@code [ipv6]:port}
          */
@@ -475,8 +477,8 @@ public final class GossipNode implements AutoCloseable {
 
         /**
          * Forbids the node to found a cluster: it {@linkplain GossipNode#hasData has the data} only from a peer or from its storage. Set it
-         * once the cluster runs, because a failed lookup of the seeds looks the same as a new cluster. If all nodes have this setting and
-         * none has data, none becomes ready.
+         * once the cluster runs, because a failed lookup of the seeds, or a firewall that rejects connections, looks the same as a new
+         * cluster. If all nodes have this setting and none has data, none becomes ready.
          */
         public Builder joinOnly() {
             joinOnly = true;

@@ -48,6 +48,7 @@ final class Members {
     private final Seeds<PeerAddress> seeds;
     private final Membership membership;
     private final PartialView view;
+    private final MissingLinks missingLinks;
     private long knownDeadline = Long.MAX_VALUE;
     private final long exchange;
     private long reunionAt;
@@ -83,6 +84,7 @@ final class Members {
         long probe = config.timers().probe().toNanos();
         exchange = PROBES_AN_EXCHANGE * probe;
         view = new PartialView(config.limits().mesh(), probe, exchange, random, now);
+        missingLinks = new MissingLinks(config, random, outputs, roster, seeds, membership, view);
         reunionAt = now + exchange;
     }
 
@@ -118,6 +120,7 @@ final class Members {
 
     void linked(Link link, Identity peer, long now) {
         membership.linked(peer.replica(), peer.name(), link.dialed, now);
+        missingLinks.linked(peer.replica());
         if (link.dialed) {
             membership.greeted(peer.replica(), link.liveness.age(now));
         }
@@ -125,6 +128,7 @@ final class Members {
     }
 
     void unlinked(Link link, Identity peer, long now) {
+        missingLinks.mayHaveChanged(now);
         if (link.spare) {
             membership.released(peer.replica());
             long until = now + 2 * exchange + random.nextLong(2 * exchange);
@@ -243,6 +247,7 @@ final class Members {
             }
         }
         membership.tick(now);
+        missingLinks.tick(member -> isUnlinkedOnPurpose(member, now), now);
         settle(now);
         lookAround = view.isDue(now);
         if (lookAround) {
@@ -252,11 +257,16 @@ final class Members {
         if (now >= reunionAt) {
             reunionAt = now + exchange / 2 + random.nextLong(exchange);
             seekDead(now);
+            missingLinks.seekOtherPart(now);
         }
     }
 
+    private boolean isUnlinkedOnPurpose(Rumour member, long now) {
+        return roster.isCut(member.replica(), member.name()) || now < contentUntil.getOrDefault(member.replica(), now);
+    }
+
     long deadline() {
-        return Math.min(membership.deadline(), view.deadline());
+        return Math.min(missingLinks.deadline(), Math.min(membership.deadline(), view.deadline()));
     }
 
     // --- consequences
@@ -266,7 +276,7 @@ final class Members {
             if (finding instanceof MembershipEvent.Send send) {
                 send(send.to(), send.message(), now);
             } else if (finding instanceof MembershipEvent.Changed changed) {
-                changed(changed.after(), now);
+                changed(changed.before(), changed.after(), now);
             } else if (finding instanceof MembershipEvent.Forgotten forgotten) {
                 seeds.forget(forgotten.member());
             } else if (finding instanceof MembershipEvent.StoodStill stood) {
@@ -302,14 +312,18 @@ final class Members {
         }
     }
 
-    private void changed(Rumour belief, long now) {
+    private void changed(@Nullable MemberState before, Rumour belief, long now) {
         MemberStatus status = MemberStatus.of(belief);
         outputs.tell(listener -> listener.memberChanged(status));
         if (belief.state() == MemberState.LEFT) {
             seeds.forget(belief.replica());
         } else if (belief.state() != MemberState.DEAD && !view.isPartial()) {
             seek(status, now);
+            if (before == null || !before.isPresent()) {
+                arrived(status, before != null, now);
+            }
         }
+        missingLinks.mayHaveChanged(now);
         if (view.resized(membership.present(), now)) {
             membership.keepsFewLinks(view.isPartial());
             if (view.isPartial()) {
@@ -318,6 +332,17 @@ final class Members {
                 membership.others().forEach(other -> seek(MemberStatus.of(other), now));
             }
             outputs.deadlineMoved();
+        }
+    }
+
+    /* Dials that failed before a member came say nothing about it. A new process may also have the address of a dead one. */
+    private void arrived(MemberStatus member, boolean hasReturned, long now) {
+        if (member.address() != null && roster.link(member.id()) == null) {
+            seeds.forgetFailures(
+                    member.address(), now + config.longestReconnect().toNanos());
+            if (hasReturned) {
+                seeds.hurry(member.address(), now);
+            }
         }
     }
 
@@ -482,6 +507,7 @@ final class Members {
         belief = seed == null ? null : membership.belief(seed);
         return view.isPartial()
                 && !isSearching
+                && !seeds.isDialedAgain(address)
                 && !lacksLinks
                 && roster.size() > 0
                 && belief != null

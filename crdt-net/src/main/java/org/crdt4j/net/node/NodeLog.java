@@ -40,6 +40,7 @@ final class NodeLog implements NodeListener {
     private final String cluster;
     private final LongSupplier now;
     private final ClusterLog company;
+    private final FormationLog formation;
     private final Lock lock = new RetryingLock();
     private final Map<String, Long> lastTimes = new BoundedMap<>(REMEMBERED);
 
@@ -50,6 +51,7 @@ final class NodeLog implements NodeListener {
         this.cluster = cluster;
         this.now = now;
         company = new ClusterLog(LOGGER, name, now);
+        formation = new FormationLog(warning -> LOGGER.log(Level.WARNING, "{0}: {1}", name, warning));
     }
 
     @Override
@@ -203,17 +205,8 @@ final class NodeLog implements NodeListener {
                 () -> name + ": no answer from " + seed + ": " + printable(String.valueOf(e.getMessage())));
     }
 
-    /** Logs that the node has founded a cluster, although some seeds could not be looked up. */
-    void founded(List<PeerAddress> unresolved) {
-        List<String> seeds = unresolved.stream()
-                .map(seed -> seed.equals(SeedDiscovery.SEED) ? seed.host() : printable(seed.toString()))
-                .toList();
-        LOGGER.log(
-                Level.WARNING,
-                "{0}: founds a new cluster, although the lookup of {1} found no address. If the cluster exists already, this node"
-                        + " is ready without its data. To prevent that, set joinOnly() once the cluster runs",
-                name,
-                seeds);
+    FormationLog formation() {
+        return formation;
     }
 
     /** Logs a failure on this node. Failures of different links are one kind: a full disk affects all of them. */

@@ -25,6 +25,11 @@ final class OwnAddresses {
         return own;
     }
 
+    /** Whether an IP address is that of an interface of this machine. */
+    static boolean isOfThisMachine(PeerAddress address) {
+        return hosts().contains(address.hostToDial());
+    }
+
     private static List<String> hosts() {
         try {
             return NetworkInterface.networkInterfaces()

@@ -21,6 +21,7 @@ import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.StatusFormat;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Reaction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The peers of a node, as the common view of all protocols: membership, dissemination and anti-entropy are notified together when a link
@@ -60,7 +61,7 @@ final class Peers {
         dissemination = new Dissemination(self.replica(), this::wake, this::send, this::roundTrip);
         members = new Members(self, config, random, counters, outputs, roster, seeds, now);
         bindings = new Bindings(members::isAnyPresent);
-        readiness = new Readiness(config, roster, members, seeds, outputs);
+        readiness = new Readiness(config, roster, members, seeds, outputs, now);
         absences = config.absences();
         receipts = new Receipts(roster, members, readiness, outputs);
         departure = new Departure(config, random, outputs, roster, seeds, members, receipts, readiness);
@@ -186,9 +187,20 @@ final class Peers {
         return seeds.leadsTo(seed, found, !readiness.hasData(), now);
     }
 
+    /** Returns the member that is expected at an address, if it has no link; else null. */
+    @Nullable
+    ReplicaId missingAt(PeerAddress address) {
+        ReplicaId expected = seeds.peer(address);
+        return expected == null || roster.link(expected) != null ? null : expected;
+    }
+
     /** Notes which peer answered at a dialed address. */
     void answered(Link link, Identity peer) {
         if (link.seed != null) {
+            ReplicaId before = seeds.peer(link.seed);
+            if (before != null && !before.equals(peer.replica()) && roster.link(before) != null) {
+                seeds.isBalancer(link.seed);
+            }
             seeds.answered(link.seed, peer.replica());
             readiness.survey().answered(link.seed, peer.replica());
         }

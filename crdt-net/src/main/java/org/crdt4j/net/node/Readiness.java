@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.membership.Roster;
@@ -14,12 +17,15 @@ import org.crdt4j.net.message.LinkMessage.Status;
 import org.crdt4j.net.message.LinkMessage.Status.Stage;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Reaction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a node {@linkplain GossipNode#hasData has the data}: after it has caught up with a peer that has it, or when no process can
  * have any. Silence proves nothing, so no timeout ends the wait. Part of the {@link Engine}.
  */
 final class Readiness {
+    private static final long FIRST_WARNING_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long BETWEEN_WARNINGS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Roster<Link> roster;
     private final Members members;
@@ -33,8 +39,18 @@ final class Readiness {
     private volatile Stage stage;
     private boolean isRestored;
     private long aloneUntil = Long.MAX_VALUE;
+    private final long startedAt;
+    private long warnAt;
 
-    Readiness(NodeConfig config, Roster<Link> roster, Members members, Seeds<PeerAddress> seeds, Outputs outputs) {
+    Readiness(
+            NodeConfig config,
+            Roster<Link> roster,
+            Members members,
+            Seeds<PeerAddress> seeds,
+            Outputs outputs,
+            long now) {
+        startedAt = now;
+        warnAt = now + FIRST_WARNING_NANOS;
         this.roster = roster;
         this.members = members;
         this.outputs = outputs;
@@ -134,22 +150,52 @@ final class Readiness {
             aloneUntil = now + grace;
             outputs.deadlineAt(aloneUntil);
         } else if (now >= aloneUntil) {
-            if (!isRestored && !survey.unresolved().isEmpty()) {
-                outputs.add(new Action.WarnOfFounding(survey.unresolved()));
+            if (!isRestored) {
+                warnOfFounding();
             }
             complete();
         }
+        if (now >= warnAt) {
+            boolean isStuck = !mayGetData && !hasData() && aloneUntil == Long.MAX_VALUE;
+            Consumer<FormationLog> warning = isStuck ? causeOfWait(now - startedAt) : null;
+            warnAt = now + (warning == null ? FIRST_WARNING_NANOS : BETWEEN_WARNINGS_NANOS);
+            if (warning != null) {
+                outputs.add(new Action.Warn(warning));
+            }
+        }
+    }
+
+    private void warnOfFounding() {
+        List<PeerAddress> down = new ArrayList<>(survey.withoutAddress());
+        down.addAll(unreached().down());
+        if (!down.isEmpty()) {
+            outputs.add(new Action.Warn(log -> log.foundsWithout(down)));
+        }
+    }
+
+    /* Returns null if the cause is a missing link, which has a warning of its own, or is at a peer, which logs it. */
+    private @Nullable Consumer<FormationLog> causeOfWait(long waited) {
+        SeedSurvey.Unreached unreached = unreached();
+        if (!unreached.silent().isEmpty()) {
+            return log -> log.waitsForSilentSeeds(unreached.silent(), waited);
+        } else if (!mayFound) {
+            return log -> log.waitsForFounder(waited);
+        } else if (!unreached.down().isEmpty() && !survey.isFirstSeed()) {
+            return log -> log.waitsForFirstSeed(unreached.down(), waited);
+        }
+        return null;
     }
 
     private Stage surveyed() {
+        boolean lacksLink = !members.isLargeCluster()
+                && members.present().stream().anyMatch(member -> roster.link(member.id()) == null);
+        return lacksLink ? Stage.WAITING : unreached().stage();
+    }
+
+    private SeedSurvey.Unreached unreached() {
         Set<ReplicaId> present = new HashSet<>();
-        for (MemberStatus member : members.present()) {
-            if (roster.link(member.id()) == null && !members.isLargeCluster()) {
-                return Stage.WAITING;
-            }
-            present.add(member.id());
-        }
-        return survey.stage(present::contains, listening()::contains);
+        members.present().forEach(member -> present.add(member.id()));
+        return survey.unreached(present::contains, listening()::contains);
     }
 
     private Set<PeerAddress> listening() {
@@ -185,6 +231,6 @@ final class Readiness {
     }
 
     long deadline() {
-        return aloneUntil;
+        return hasData() ? Long.MAX_VALUE : Math.min(aloneUntil, warnAt);
     }
 }

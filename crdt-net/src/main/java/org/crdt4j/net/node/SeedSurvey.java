@@ -123,18 +123,12 @@ final class SeedSurvey {
         note(dialed, new Finding(kind, null));
     }
 
-    /** Returns the seeds for which the latest lookup has found no address. */
-    List<PeerAddress> unresolved() {
-        List<PeerAddress> unresolved = new ArrayList<>();
-        addresses.forEach((seed, found) -> {
-            if (found.isEmpty()) {
-                unresolved.add(seed);
-            }
-            found.stream()
-                    .filter(address -> at(address).kind == Kind.UNRESOLVED)
-                    .forEach(unresolved::add);
-        });
-        return unresolved;
+    /** Returns the seeds for which the latest lookup has returned an empty list. */
+    List<PeerAddress> withoutAddress() {
+        return addresses.entrySet().stream()
+                .filter(seed -> seed.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private void note(PeerAddress dialed, Finding finding) {
@@ -171,26 +165,42 @@ final class SeedSurvey {
     }
 
     /**
-     * Returns the stage of a node whose members have no data.
+     * Returns the addresses of seeds that have led neither to this node nor to a member.
      *
      * @param isMember whether a replica is a present member
      * @param hasMember whether a present member listens at an address
      */
-    Stage stage(Predicate<ReplicaId> isMember, Predicate<PeerAddress> hasMember) {
-        Stage stage = Stage.EMPTY;
+    Unreached unreached(Predicate<ReplicaId> isMember, Predicate<PeerAddress> hasMember) {
+        Unreached unreached = new Unreached(new ArrayList<>(), new ArrayList<>());
         for (List<PeerAddress> ofSeed : addresses.values()) {
             for (PeerAddress address : ofSeed) {
                 Finding found = at(address);
-                if (found.kind == Kind.SELF
+                boolean isReached = found.kind == Kind.SELF
                         || (found.peer != null && isMember.test(found.peer))
-                        || hasMember.test(numeric(address))) {
-                    continue;
-                } else if (found.kind != Kind.NOBODY && found.kind != Kind.UNRESOLVED) {
-                    return Stage.WAITING;
+                        || hasMember.test(numeric(address));
+                boolean isDown = found.kind == Kind.NOBODY || found.kind == Kind.UNRESOLVED;
+                if (!isReached) {
+                    (isDown ? unreached.down : unreached.silent).add(address);
                 }
-                stage = Stage.SEED_DOWN;
             }
         }
-        return stage;
+        return unreached;
+    }
+
+    /**
+     * The addresses of seeds at which a node has found no member.
+     *
+     * @param silent those at which a node may be running
+     * @param down those that have refused the connection, or could not be looked up
+     */
+    record Unreached(List<PeerAddress> silent, List<PeerAddress> down) {
+
+        /** Returns the stage of a node whose members have no data. */
+        Stage stage() {
+            if (!silent.isEmpty()) {
+                return Stage.WAITING;
+            }
+            return down.isEmpty() ? Stage.EMPTY : Stage.SEED_DOWN;
+        }
     }
 }

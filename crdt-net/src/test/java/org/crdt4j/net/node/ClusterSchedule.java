@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.node.Faults.Incident;
+import org.crdt4j.net.node.SimulatedCluster.Balancer;
 import org.crdt4j.replica.BrokenRules;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ final class ClusterSchedule {
                 random.nextLong(),
                 port -> new Participant.Real(sites.get(port - 1).open()));
         cluster.faults = faults;
+        cluster.balancer = balancer(seed);
         if (random.nextInt(3) == 0) {
             cluster.limits = cluster.limits.withQueues(1 + random.nextInt(4), 1 << 10);
         }
@@ -94,6 +96,15 @@ final class ClusterSchedule {
     /** Runs a schedule whose faults are derived from its seed. */
     static Story run(long seed, @Nullable BrokenRules broken) {
         return run(seed, Faults.draw(new SplittableRandom(~seed)), broken);
+    }
+
+    /** Returns the load balancer of a schedule. It has a random source of its own, so that it does not change the steps. */
+    static Balancer balancer(long seed) {
+        return switch (new SplittableRandom(31 * seed + 7).nextInt(8)) {
+            case 0, 1 -> Balancer.HIDES_SOURCE;
+            case 2 -> Balancer.ADVERTISED;
+            default -> Balancer.NONE;
+        };
     }
 
     private long skew() {

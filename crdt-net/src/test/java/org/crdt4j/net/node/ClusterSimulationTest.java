@@ -51,6 +51,10 @@ final class ClusterSimulationTest {
             assertTrue(
                     updates > 10 * SCHEDULES && incidents.keySet().equals(Set.of(Incident.values())),
                     () -> "the schedules do not put the cluster to the test");
+            assertTrue(
+                    LongStream.range(first, end)
+                            .anyMatch(seed -> ClusterSchedule.balancer(seed) == SimulatedCluster.Balancer.HIDES_SOURCE),
+                    "no schedule has a load balancer that hides the source");
         }
     }
 

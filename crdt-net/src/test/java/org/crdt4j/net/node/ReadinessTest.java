@@ -253,12 +253,14 @@ final class ReadinessTest {
     }
 
     @Test
-    void foundingAfterAFailedLookup_isWarnedOf() throws InterruptedException {
+    void foundingBesideASeedThatRefusesOrHasNoAddress_isWarnedOf() throws InterruptedException {
         try (CapturedLog log = new CapturedLog()) {
-            assertGetData(start("sure", "sure:7400", "down:7400"));
+            assertGetData(start("sure", "sure:7400"));
+            assertGetData(start("rejected", "rejected:7400", "down:7400"));
             assertGetData(start("unsure", "unsure:7400", "unknown:7400"));
             assertTrue(log.await("unsure: founds a new cluster", "unknown:7400"));
-            assertEquals(List.of(), log.with("founds", "down:7400"));
+            assertTrue(log.await("rejected: founds a new cluster", "down:7400", "firewall", "joinOnly()"));
+            assertEquals(2, log.with("founds").size(), log::toString);
         }
     }
 

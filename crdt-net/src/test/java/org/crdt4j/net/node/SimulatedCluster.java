@@ -50,6 +50,21 @@ final class SimulatedCluster<P extends Participant> {
         }
     }
 
+    /** How nodes use a load balancer, which leads each connection to a random running node, and shows its own address as the source. */
+    enum Balancer {
+        /** Nodes dial the seeds that a test gives them. */
+        NONE,
+        /** The balancer is the only seed, and each node advertises its own address. */
+        ADVERTISED,
+        /** The balancer is the only seed, and nodes listen on all interfaces, so that all are listed at its address. */
+        HIDES_SOURCE
+    }
+
+    private static final PeerAddress BALANCER = new PeerAddress("balancer", 7400);
+
+    /** Where the nodes listen behind a balancer that hides the source. */
+    static final PeerAddress EVERYWHERE = new PeerAddress("0.0.0.0", BALANCER.port());
+
     private record Cut(PeerAddress from, PeerAddress to) {}
 
     final SplittableRandom random;
@@ -72,6 +87,7 @@ final class SimulatedCluster<P extends Participant> {
 
     NodeLimits limits = NodeLimits.standard();
     Faults faults = Faults.none();
+    Balancer balancer = Balancer.NONE;
 
     /**
      * The share of frames that a connection has to retransmit, from 0 to 1: the frame and all later ones are delayed. This is the effect of
@@ -128,7 +144,8 @@ final class SimulatedCluster<P extends Participant> {
         for (int seed : seedPorts) {
             seeds.add(address(seed));
         }
-        SimulatedNode<P> node = new SimulatedNode<>(this, replicas.apply(port), address(port), seeds);
+        SimulatedNode<P> node = new SimulatedNode<>(
+                this, replicas.apply(port), address(port), balancer == Balancer.NONE ? seeds : List.of(BALANCER));
         nodes.put(node.address, node);
         return node;
     }
@@ -268,7 +285,7 @@ final class SimulatedCluster<P extends Participant> {
         if (!from.up) {
             return;
         }
-        SimulatedNode<P> to = nodes.get(address);
+        SimulatedNode<P> to = address.equals(BALANCER) ? behindBalancer() : nodes.get(address);
         boolean isHidden = to != null && to.privateNetwork != 0 && to.privateNetwork != from.privateNetwork;
         if (to == null || isHidden || !to.up || !passes(from, to) || !passes(to, from)) {
             if (dialing.isZero()) {
@@ -282,7 +299,8 @@ final class SimulatedCluster<P extends Participant> {
         if (near == null) {
             return;
         }
-        SimulatedEnd<P> far = to.open(engine -> engine.accepted(from.address, now));
+        PeerAddress source = address.equals(BALANCER) ? BALANCER : from.address;
+        SimulatedEnd<P> far = to.open(engine -> engine.accepted(source, now));
         if (far != null) {
             near.other = far;
             far.other = near;
@@ -291,6 +309,12 @@ final class SimulatedCluster<P extends Participant> {
             }
         }
         from.pump(near);
+    }
+
+    private SimulatedNode<P> behindBalancer() {
+        List<SimulatedNode<P>> running =
+                nodes.values().stream().filter(node -> node.up).toList();
+        return running.get(random.nextInt(running.size()));
     }
 
     /** Sends bytes from a stranger over a connection of its own. */

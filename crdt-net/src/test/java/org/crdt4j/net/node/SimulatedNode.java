@@ -23,6 +23,7 @@ import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.LinkMessage.Receipt;
 import org.crdt4j.net.message.RefusedException;
+import org.crdt4j.net.node.SimulatedCluster.Balancer;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Reaction;
@@ -45,6 +46,11 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
 
     /** The private network that it is in, from outside of which it cannot be dialed; 0 for none. */
     int privateNetwork;
+
+    /** What its {@link FormationLog} has written. */
+    final List<String> warnings = new ArrayList<>();
+
+    private final FormationLog log = new FormationLog(warnings::add);
 
     boolean slow;
     boolean up = true;
@@ -70,7 +76,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         this.address = address;
         NodeConfig config = new NodeConfig(
                 "sim",
-                address,
+                cluster.balancer == Balancer.HIDES_SOURCE ? SimulatedCluster.EVERYWHERE : address,
                 seeds,
                 cluster.interval,
                 cluster.interval.multipliedBy(10),
@@ -186,6 +192,8 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             cluster.schedule(cluster.now, () -> close(ends.get(close.link())));
         } else if (action instanceof Action.EndWait end) {
             end.outcome().accept(end.reached());
+        } else if (action instanceof Action.Warn warn) {
+            warn.entry().accept(log);
         } else if (action instanceof Action.Tell tell) {
             tell.event().accept(this);
             listeners.forEach(

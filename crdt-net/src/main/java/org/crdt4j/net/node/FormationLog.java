@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.crdt4j.net.internal.BoundedMap;
+import org.crdt4j.net.transport.PeerAddress;
+import org.crdt4j.platform.RetryingLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Words the warnings about a cluster that does not form as it should, each with its cause and its remedy. The callers decide when to warn.
+ * Part of the {@link NodeLog}. Thread-safe.
+ */
+final class FormationLog {
+    private static final int REMEMBERED = 256;
+
+    /** A warning names so many addresses or members, and counts the others. */
+    private static final int NAMED = 8;
+
+    /** A member that is alive, and for how many nanoseconds it has had no link. */
+    record Unlinked(MemberStatus member, long nanos) {}
+
+    private final Consumer<String> warnings;
+    private final Lock lock = new RetryingLock();
+
+    /** Why the latest dial of an address has failed; empty if it has opened a connection. */
+    private final Map<PeerAddress, String> failures = new BoundedMap<>(REMEMBERED);
+
+    FormationLog(Consumer<String> warnings) {
+        this.warnings = warnings;
+    }
+
+    /** Notes the result of a dial; {@code failure} is null if the connection was opened. */
+    void dialed(PeerAddress address, @Nullable Exception failure) {
+        lock.lock();
+        try {
+            failures.put(address, failure == null ? "" : failure.toString());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void waitsForSilentSeeds(List<PeerAddress> silent, long nanos) {
+        warnings.accept(notReady(nanos) + "it waits for " + listed(silent, this::described)
+                + ". A seed that is silent or refuses this node may have the data of the cluster. Start that machine, let the firewall"
+                + " admit that address, or take the address out of the seeds or of their name");
+    }
+
+    void waitsForFirstSeed(List<PeerAddress> down, long nanos) {
+        warnings.accept(notReady(nanos) + "no node answers at " + listed(down, this::described)
+                + ". While a seed is down, only the first node in the list of seeds may found a cluster. Start that node, or correct"
+                + " the seeds");
+    }
+
+    void waitsForFounder(long nanos) {
+        warnings.accept(notReady(nanos)
+                + "it has found no node with data, and joinOnly() forbids it to found a cluster. Check the seeds. If the cluster is new"
+                + " or all its nodes are lost, start the nodes without that setting");
+    }
+
+    private static String notReady(long nanos) {
+        return "is not ready after " + TimeUnit.NANOSECONDS.toSeconds(nanos) + " s, because ";
+    }
+
+    void foundsWithout(List<PeerAddress> down) {
+        warnings.accept("founds a new cluster, although " + listed(down, this::described)
+                + " had no address or refused the connection. That is expected at the first start, but a failure of DNS or a firewall"
+                + " that rejects connections looks the same. If the cluster exists already, this node is ready without its data. To"
+                + " prevent that, set joinOnly() once the cluster runs");
+    }
+
+    void listensOnLoopback(PeerAddress listen, String evidence) {
+        warnings.accept("listens on " + NodeLog.printable(listen.toString())
+                + ", which is on the loopback interface, so other machines cannot connect to it. "
+                + NodeLog.printable(evidence)
+                + ". Listen on 0.0.0.0, or on an IP address that the other machines can reach");
+    }
+
+    void hasNoLinkWith(List<Unlinked> members) {
+        warnings.accept("has no link with members that are alive: " + listed(members, this::described)
+                + ". Changes travel through other nodes, but confirm, catchUp and completeAsOf need the link. One node of each pair has to"
+                + " reach the other at its listed address: check listen and the firewall, and set advertise behind NAT, a proxy or a"
+                + " load balancer");
+    }
+
+    private String described(Unlinked unlinked) {
+        PeerAddress address = unlinked.member().address();
+        return NodeLog.printable(unlinked.member().name()) + (address == null ? "" : " at " + described(address))
+                + " for " + TimeUnit.NANOSECONDS.toSeconds(unlinked.nanos()) + " s";
+    }
+
+    private String described(PeerAddress address) {
+        String failure = failureAt(address);
+        String text = address.equals(SeedDiscovery.SEED) ? address.host() : address.toString();
+        return NodeLog.printable(failure.isEmpty() ? text : text + " (" + failure + ")");
+    }
+
+    /* A name with a single address is dialed itself. */
+    private String failureAt(PeerAddress address) {
+        int slash = address.host().indexOf('/');
+        PeerAddress name = slash > 0 ? new PeerAddress(address.host().substring(0, slash), address.port()) : address;
+        lock.lock();
+        try {
+            return failures.getOrDefault(address, failures.getOrDefault(name, ""));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static <T> String listed(List<T> all, Function<T, String> text) {
+        String named = all.stream().limit(NAMED).map(text).collect(Collectors.joining(", "));
+        return all.size() > NAMED ? named + " and " + (all.size() - NAMED) + " more" : named;
+    }
+}
