@@ -121,14 +121,19 @@ final class Forest<N, V> {
         return branch == root;
     }
 
-    /** Returns whether a branch is a given node or below it. Takes O(depth). */
+    /**
+     * Returns whether a branch is a given node or below it. Takes O(depth), and no longer than a walk below the node: the branch cannot be more levels
+     * below it than there are nodes there. Most nodes have few below them, however deep the tree is.
+     */
     boolean isWithin(@Nullable Branch<N, V> branch, Node<N, V> node) {
         Branch<N, V> at = branch;
-        while (at instanceof Node<N, V> below) {
+        Node<N, V> counted = node;
+        while (counted != null && at instanceof Node<N, V> below) {
             if (below == node) {
                 return true;
             }
             at = below.parent;
+            counted = following(counted, node);
         }
         return false;
     }
@@ -327,18 +332,20 @@ final class Forest<N, V> {
 
     /** Passes on the nodes below a branch, each before its children. */
     void forEachBelow(Branch<N, V> top, Consumer<? super Node<N, V>> action) {
-        Branch<N, V> at = top;
-        while (at != null) {
-            Node<N, V> following = at.first;
-            while (following == null && at != top && at instanceof Node<N, V> left) {
-                following = left.next;
-                at = left.parent == null ? top : left.parent;
-            }
-            if (following != null) {
-                action.accept(following);
-            }
-            at = following;
+        for (Node<N, V> node = top.first; node != null; node = following(node, top)) {
+            action.accept(node);
         }
+    }
+
+    /** Returns the next node in a walk below a branch; null after the last one. */
+    private static <N, V> @Nullable Node<N, V> following(Node<N, V> node, Branch<N, V> top) {
+        Node<N, V> following = node.first;
+        Branch<N, V> at = node;
+        while (following == null && at != top && at instanceof Node<N, V> left) {
+            following = left.next;
+            at = left.parent;
+        }
+        return following;
     }
 
     TreeNode<N, V> view(Node<N, V> node) {

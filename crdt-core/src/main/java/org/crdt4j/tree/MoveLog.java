@@ -240,7 +240,6 @@ final class MoveLog<N, V> {
 
     private List<LoggedOperation<N, V>> unseenOf(List<LoggedOperation<N, V>> operations) {
         List<LoggedOperation<N, V>> unseen = new ArrayList<>();
-        Set<Dot> names = new HashSet<>();
         for (LoggedOperation<N, V> each : operations) {
             if (truncation.covers(each.stamp())) {
                 continue;
@@ -251,10 +250,11 @@ final class MoveLog<N, V> {
                 TreeState.checkSame(mine, each);
             } else {
                 unseen.add(each);
-                names.add(each.stamp().dot());
             }
         }
-        if (!unseen.isEmpty()) {
+        if (!unseen.isEmpty() && !steps.isEmpty()) {
+            Set<Dot> names = new HashSet<>();
+            unseen.forEach(each -> names.add(each.stamp().dot()));
             for (Step<N, V> step : steps) {
                 if (names.contains(step.logged().stamp().dot())) {
                     throw TreeState.twice(step.logged().stamp().dot());

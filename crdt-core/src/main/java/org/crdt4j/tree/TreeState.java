@@ -170,7 +170,7 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>>, Serializab
     private static <N, V> List<LoggedOperation<N, V>> merge(
             List<LoggedOperation<N, V>> one, List<LoggedOperation<N, V>> other) {
         List<LoggedOperation<N, V>> merged = new ArrayList<>(one.size() + other.size());
-        Set<Dot> dots = new HashSet<>();
+        DistinctDots dots = new DistinctDots();
         int next = 0;
         for (LoggedOperation<N, V> each : one) {
             while (next < other.size() && other.get(next).compareTo(each) < 0) {
@@ -187,7 +187,7 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>>, Serializab
         return merged;
     }
 
-    private static <N, V> LoggedOperation<N, V> checked(LoggedOperation<N, V> each, Set<Dot> dots) {
+    private static <N, V> LoggedOperation<N, V> checked(LoggedOperation<N, V> each, DistinctDots dots) {
         if (!dots.add(each.stamp().dot())) {
             throw twice(each.stamp().dot());
         }
@@ -313,7 +313,7 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>>, Serializab
         private List<LoggedOperation<N, V>> log(TruncationPoint truncation, WireInput in) {
             int size = in.readSize();
             List<LoggedOperation<N, V>> log = new ArrayList<>(size);
-            Set<Dot> names = new HashSet<>();
+            DistinctDots names = new DistinctDots();
             Stamp before = truncation.last();
             for (int left = size; left > 0; left--) {
                 Stamp stamp = stamp(in);
