@@ -28,7 +28,7 @@ import org.crdt4j.sketch.BloomFilter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every registered type has its laws, its golden bytes, its handle and its rows in docs/reference/types.md. */
+/** Every registered type has its laws, its golden bytes, its handle and its rows in docs/types/README.md. */
 class CatalogueTest {
 
     private static final Path TESTS = Path.of("src", "test", "java", "org", "crdt4j");
@@ -79,11 +79,11 @@ class CatalogueTest {
     @ParameterizedTest
     @MethodSource("types")
     void hasRowInTheDocumentation(CrdtType<?, ?, ?> type) throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "reference", "types.md"));
+        String page = Files.readString(Path.of("..", "docs", "types", "README.md"));
         assertTrue(
                 page.lines()
                         .anyMatch(line -> line.startsWith("| `") && line.contains("` | `" + className(type) + "` | `")),
-                () -> type.name() + " needs a row in docs/reference/types.md");
+                () -> type.name() + " needs a row in docs/types/README.md");
     }
 
     /* a handle of each kind, by the name of the method that makes it; made as an application makes it */
@@ -140,9 +140,8 @@ class CatalogueTest {
         Handle<?, ?> handle = Objects.requireNonNull(handles().get(maker));
         Class<?> named = handle.getClass().isMemberClass() ? handle.getClass().getSuperclass() : handle.getClass();
         String row = "| `" + maker + "` | `" + named.getSimpleName() + "` | `" + className(handle.type()) + "` |";
-        String page = Files.readString(Path.of("..", "docs", "reference", "types.md"));
+        String page = Files.readString(Path.of("..", "docs", "types", "README.md"));
         assertTrue(
-                page.lines().anyMatch(line -> line.startsWith(row)),
-                () -> "docs/reference/types.md needs a row " + row);
+                page.lines().anyMatch(line -> line.startsWith(row)), () -> "docs/types/README.md needs a row " + row);
     }
 }

@@ -16,11 +16,11 @@ import org.crdt4j.crdt.OpType;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every operation-based type has its laws, its golden bytes and its row in docs/reference/types.md. */
+/** Every operation-based type has its laws, its golden bytes and its row in docs/types/README.md. */
 class OperationCatalogueTest {
 
     private static final Path TESTS = Path.of("src", "test", "java", "org", "crdt4j");
-    private static final Path PAGE = Path.of("..", "docs", "reference", "types.md");
+    private static final Path PAGE = Path.of("..", "docs", "types", "README.md");
 
     static Stream<OpType<?, ?, ?>> types() {
         return BuiltinTypes.operationBased().stream();
@@ -80,7 +80,7 @@ class OperationCatalogueTest {
     void hasRowInTheDocumentation_withItsStateBasedTwin(OpType<?, ?, ?> type) throws IOException {
         String name = className(type);
         List<String> rows = rows(name);
-        assertFalse(rows.isEmpty(), () -> "docs/reference/types.md needs a row with " + name);
+        assertFalse(rows.isEmpty(), () -> "docs/types/README.md needs a row with " + name);
         if (name.startsWith("Op")) {
             assertTrue(rows.get(0).contains("| `" + name.substring(2) + "` |"), rows.get(0));
         }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -76,9 +77,7 @@ class BuiltinCostsTest {
 
     /* An operation-based type without a row has that of its state-based twin. */
     private static List<String> rowOf(String type) throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "reference", "types.md"));
-        List<List<String>> rows = page.substring(page.indexOf("## Costs"), page.indexOf("## Limits"))
-                .lines()
+        List<List<String>> rows = linesOnCosts().stream()
                 .filter(line -> line.startsWith("| "))
                 .map(line -> Stream.of(line.substring(1).split("\\|"))
                         .map(String::strip)
@@ -89,7 +88,22 @@ class BuiltinCostsTest {
                 .flatMap(heading -> rows.stream()
                         .filter(row -> List.of(row.get(0).split(", ")).contains(heading)))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("the costs in docs/reference/types.md need a row for " + type));
+                .orElseThrow(() -> new AssertionError("the costs in docs/types need a row for " + type));
+    }
+
+    /* The lines of the section "Costs" of each page in docs/types. */
+    private static List<String> linesOnCosts() throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> pages = Files.list(Path.of("..", "docs", "types"))) {
+            for (Path page : pages.sorted().toList()) {
+                Files.readAllLines(page).stream()
+                        .dropWhile(line -> !line.equals("## Costs"))
+                        .skip(1)
+                        .takeWhile(line -> !line.startsWith("## "))
+                        .forEach(lines::add);
+            }
+        }
+        return lines;
     }
 
     /* add-wins-set(parameters) is the class AddWinsSet */

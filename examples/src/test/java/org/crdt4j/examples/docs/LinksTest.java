@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class LinksTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
-    private static final Pattern FOR_USERS =
-            Pattern.compile("README\\.md|docs/(tutorial.*\\.md|(guide|operate|integrations|reference)/.*)");
+    private static final Pattern FOR_USERS = Pattern.compile(
+            "README\\.md|docs/((tutorial|eventual).*\\.md|(types|guide|operate|integrations|reference)/.*)");
     private static final String DESIGN = "/docs/internals/design";
 
     /* Allows annotations such as @SpringBootTest, and links to the source of an example. */

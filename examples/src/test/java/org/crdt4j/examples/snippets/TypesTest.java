@@ -34,7 +34,7 @@ import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/reference/types.md. */
+/** The snippet of docs/guide/rights.md, and statements of the pages in docs/types. */
 final class TypesTest {
 
     @Test

@@ -33,7 +33,7 @@ class PlaygroundTest {
         return Toys.ALL.stream().filter(toy -> toy.id().equals(id)).findFirst().orElseThrow();
     }
 
-    /** The outcomes of concurrent edits match docs/reference/types.md. */
+    /** The outcomes of concurrent edits match the pages in docs/types. */
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,10 +49,16 @@ class StoryPicturesTest {
     }
 
     @Test
-    void everyType_isOnThePage_andNothingElse() throws IOException {
+    void everyType_isOnAPageOfTheTypes_andNothingElse() throws IOException {
         Set<String> types = Toys.ALL.stream().map(Toy::id).collect(Collectors.toSet());
+        StringBuilder pages = new StringBuilder();
+        try (Stream<Path> files = Files.list(DOCS.resolve("types"))) {
+            for (Path file : files.toList()) {
+                pages.append(Files.readString(file));
+            }
+        }
         Set<String> shown = Pattern.compile("\\([.][.]/pictures/([a-z-]+)[.]svg\\)")
-                .matcher(Files.readString(DOCS.resolve("guide/choosing.md")))
+                .matcher(pages)
                 .results()
                 .map(picture -> picture.group(1))
                 .collect(Collectors.toSet());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
+// snippet: modelling-objects
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedMap;
 
@@ -21,3 +22,4 @@ public class Customers {
         }
     }
 }
+// end

@@ -8,17 +8,19 @@ import org.crdt4j.replica.ReplicatedMap;
 
 public class ForgetRemovals {
     public static void main(String[] arguments) {
+        // snippet: forgetting
         try (Replica shop = Replica.builder("shop")
                 .forgetAfter(Duration.ofDays(30))
                 .onLateChange(late -> System.out.println("please check " + late.object()))
                 .open()) {
             ReplicatedMap<String, Integer> prices = shop.map("prices");
             prices.put("tea", 350);
-            prices.remove("tea"); // leaves a trace for 30 days
+            prices.remove("tea"); // leaves a tombstone for 30 days
 
             Instant lastWeek = Instant.now().minus(Duration.ofDays(7));
             prices.put("tea", 300, lastWeek); // a write that arrives a week late
             System.out.println(prices.snapshot()); // prints {}
         }
+        // end
     }
 }
