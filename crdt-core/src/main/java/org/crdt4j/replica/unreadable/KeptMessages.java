@@ -25,6 +25,9 @@ public final class KeptMessages {
     private final List<byte[]> restoredPieces = new ArrayList<>();
     private long bytes;
 
+    /* the messages that are no pushes; only these can replace another */
+    private List<Message> states = List.of();
+
     KeptMessages(String name) {
         this.name = name;
     }
@@ -54,6 +57,12 @@ public final class KeptMessages {
         List<byte[]> contents = new ArrayList<>(otherPieces.getOrDefault(rows, List.of()));
         contents.add(rows.rows().get(0).content());
         return contents;
+    }
+
+    /** Whether this very message is still kept. */
+    @SuppressWarnings("ReferenceEquality") // messages have arrays, and are compared by identity
+    boolean has(Message message) {
+        return messages.stream().anyMatch(each -> each == message);
     }
 
     /** Whether any row can only be sent in pieces. */
@@ -112,10 +121,15 @@ public final class KeptMessages {
 
     /** Adds a message and drops those that it replaces. The last piece of a row is added with the contents of the other pieces. */
     void add(Message message, List<byte[]> others) {
-        if (messages.stream().anyMatch(each -> replaces(each, message))) {
+        if (states.stream().anyMatch(each -> replaces(each, message))) {
             return;
         }
-        if (leftOut(message).isEmpty() && !(message instanceof Message.AnyPush)) {
+        if (message instanceof Message.AnyPush) { // there are many, so this must not visit the others
+            messages.add(message);
+            bytes += bytesOf(message);
+            return;
+        }
+        if (leftOut(message).isEmpty()) {
             messages.removeIf(each -> replaces(message, each));
             messages.add(0, message); // the remaining messages may depend on the dropped ones
         } else {
@@ -129,6 +143,9 @@ public final class KeptMessages {
             otherPieces.put(message, others);
         }
         bytes = messages.stream().mapToLong(this::bytesOf).sum();
+        states = messages.stream()
+                .filter(each -> !(each instanceof Message.AnyPush))
+                .toList();
     }
 
     private long bytesOf(Message message) {

@@ -34,6 +34,9 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     private final KeptMessages messages;
     private CrdtException reason;
     private boolean isRead;
+
+    /* A kept message that the codec cannot decode. The codec does not change, so no reading can succeed until a row has replaced it. */
+    private @Nullable Message obstacle;
     private boolean isTypeKnown;
 
     public UnreadableEntry(String name, String typeName, ReplicaContext context, CrdtException reason) {
@@ -50,7 +53,14 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     /** Adds the last piece of a row, with the contents of its other pieces. */
     public void add(Message message, List<byte[]> otherPieces) {
         messages.add(message, otherPieces);
-        isRead = false;
+        if (obstacle == null || !(message instanceof Message.AnyPush || messages.has(obstacle))) {
+            isRead = false;
+        }
+    }
+
+    /** Records that a kept message has a value whose class or constant is unknown here. */
+    public void cannotDecode(Message message) {
+        obstacle = message;
     }
 
     /** Restores the next {@linkplain KeptMessages#stored stored} message. */
@@ -62,6 +72,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     /** Whether a message has arrived since the previous call. The caller knows the type. */
     public boolean beginReading() {
         boolean isNew = !isRead;
+        obstacle = isNew ? null : obstacle;
         isRead = true;
         isTypeKnown = true;
         return isNew;

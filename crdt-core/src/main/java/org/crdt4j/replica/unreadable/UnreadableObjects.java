@@ -325,7 +325,14 @@ public final class UnreadableObjects {
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void read(UnreadableEntry entry, CrdtType<T, D, C> type) {
         Reading<T, D, C> reading = new Reading<>(entry, type);
-        entry.messages().all().forEach(reading::decode);
+        for (Message message : entry.messages().all()) {
+            try {
+                reading.decode(message);
+            } catch (IncompatibleTypeException unknownClass) {
+                entry.cannotDecode(message);
+                throw unknownClass;
+            }
+        }
         reading.checkComplete();
         reading.apply();
     }
