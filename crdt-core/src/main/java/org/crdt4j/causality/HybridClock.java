@@ -28,6 +28,7 @@ public final class HybridClock {
     private final AtomicLong last;
     private volatile boolean ahead;
     private volatile boolean trusting;
+    private volatile ClockWitness witness = ClockWitness.NONE;
 
     /**
      * Creates a clock with the default limit.
@@ -156,6 +157,18 @@ public final class HybridClock {
     @InternalApi
     public long wallMillis() {
         return Math.max(0, source.millis());
+    }
+
+    /** {@return what others have said about the wall clock} */
+    @InternalApi
+    public ClockWitness witness() {
+        return witness;
+    }
+
+    /** Sets what knows the clocks of others. */
+    @InternalApi
+    public void setWitness(ClockWitness newWitness) {
+        witness = newWitness;
     }
 
     /**

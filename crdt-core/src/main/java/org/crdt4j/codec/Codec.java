@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -346,6 +347,18 @@ public final class Codec {
      */
     public <D extends Delta<D>> byte[] encode(CrdtType<?, D, ?> type, D delta) {
         return encode(type.name(), type.format(), delta, null);
+    }
+
+    /** {@return whether two values have the same bytes, apart from the components of their records that are unknown here} */
+    @InternalApi
+    public boolean readsAlike(Object one, Object other) {
+        return Arrays.equals(knownBytes(one), knownBytes(other));
+    }
+
+    private byte[] knownBytes(Object value) {
+        ByteWriter bytes = new ByteWriter(limits);
+        new ValueWriter(bytes, classes).writeKnownParts(value);
+        return bytes.toByteArray();
     }
 
     private <T> byte[] encode(@Nullable String name, WireFormat<T> format, T value, @Nullable Set<Integer> usedIds) {

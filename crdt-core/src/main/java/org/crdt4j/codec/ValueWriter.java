@@ -15,6 +15,7 @@ final class ValueWriter {
     private int depth;
     private boolean key;
     private boolean exact;
+    private boolean isWithoutRemainders;
     private @Nullable Set<Integer> usedIds;
 
     ValueWriter(ByteWriter bytes, ValueClasses classes) {
@@ -66,6 +67,13 @@ final class ValueWriter {
                     + " bytes, more than maxValueBytes = " + bytes.limits().maxValueBytes() + ": "
                     + value.getClass().getName());
         }
+    }
+
+    /** Writes a whole value without the parts of its records that have no component here. */
+    void writeKnownParts(Object value) {
+        isWithoutRemainders = true;
+        writeWhole(value, false, false);
+        isWithoutRemainders = false;
     }
 
     private <V> void write(V value) {
@@ -145,7 +153,7 @@ final class ValueWriter {
     /** Returns the stored parts of a record that have no component here. */
     @Nullable
     Remainder remainderOf(Object instance) {
-        return exact ? null : classes.remainders().of(instance);
+        return exact || isWithoutRemainders ? null : classes.remainders().of(instance);
     }
 
     /** Returns the id of a registered class, or -1. */

@@ -148,6 +148,13 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
         return get(key).orElse(otherwise);
     }
 
+    /** {@return the store of a child, or null if there is none} A later change may edit a store that is not immutable. */
+    @InternalApi
+    public @Nullable S storeAt(Object key) {
+        KeyStore<S> entry = store().get(key);
+        return entry == null ? null : entry.child();
+    }
+
     /** Returns the number of keys, at the cost that {@link #keys} states. */
     public int size() {
         return keys().size();

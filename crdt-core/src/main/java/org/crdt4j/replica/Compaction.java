@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.compaction.Automation;
@@ -31,8 +32,10 @@ public final class Compaction {
     private final Automation automation;
     private final ReplicaCounters counters;
     private final ReplicaLock lock;
+    private final HybridClock clock;
 
-    Compaction(Automation automation, ReplicaCounters counters, ReplicaLock lock) {
+    Compaction(Automation automation, ReplicaCounters counters, ReplicaLock lock, HybridClock clock) {
+        this.clock = clock;
         this.counters = counters;
         this.automation = automation;
         this.lock = lock;
@@ -71,11 +74,16 @@ public final class Compaction {
         return lock.call(() -> counters.get(Metric.LATE_CHANGES));
     }
 
-    /** Returns a report for a peer that has announced its capabilities, if one is due. For a node. */
+    /** Returns a report for a peer that has announced its capabilities, if one is due or the clocks are to be compared. For a node. */
     @InternalApi
     public Optional<byte[]> report() {
-        return lock.maintaining(
-                () -> automation.switchOn(false) ? automation.compactor().ask() : Optional.empty());
+        return lock.maintaining(() -> {
+            boolean isOn = automation.switchOn(false);
+            if (clock.witness().wantsReport()) {
+                return automation.compactor().askNow();
+            }
+            return isOn ? automation.compactor().ask() : Optional.empty();
+        });
     }
 
     /** Records that a peer of 0.1.0 or 0.2.0 is running. For a node. */

@@ -31,6 +31,7 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.rights.RightsSearch;
+import org.crdt4j.replica.store.Attachments;
 import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -433,6 +434,20 @@ final class LiveObjects implements ObjectAccess {
     @Override
     public Admission admission(String object) {
         return lookup.admission(object);
+    }
+
+    @Override
+    public Attachments attachments(String object) {
+        return attachments();
+    }
+
+    Attachments attachments() {
+        return lookup.attachments();
+    }
+
+    @Override
+    public void afterListeners(String object, CrdtType<?, ?, ?> type, Runnable action) {
+        afterListeners(new Listeners.Interest(object, type), known -> action.run());
     }
 
     @Override

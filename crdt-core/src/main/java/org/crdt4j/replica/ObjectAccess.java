@@ -14,6 +14,7 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.document.Document;
 import org.crdt4j.replica.identity.MemberIdentities;
 import org.crdt4j.replica.rights.RightsSearch;
+import org.crdt4j.replica.store.Attachments;
 import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Mutator;
@@ -66,6 +67,14 @@ interface ObjectAccess {
 
     /** Returns the checks for values that are put into an object. */
     Admission admission(String object);
+
+    /** Returns the attachments of the replica that has an object. A view that no replica holds keeps none. */
+    default Attachments attachments(String object) {
+        return new Attachments();
+    }
+
+    /** Runs an action like a listener of an object, after the calls for all changes so far; never, if it can have no listeners. */
+    default void afterListeners(String object, CrdtType<?, ?, ?> type, Runnable action) {}
 
     /** Whether the objects are a view that cannot be changed. */
     default boolean isReadOnly() {

@@ -20,6 +20,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ClockWitness;
+import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.ClassLayouts;
@@ -427,7 +429,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /** {@return the watermarks of compaction, and the replicas that it waits for} */
     public Compaction compaction() {
-        return new Compaction(wiring.automation, wiring.state.counters(), wiring.lock);
+        return new Compaction(
+                wiring.automation,
+                wiring.state.counters(),
+                wiring.lock,
+                wiring.state.settings().clock());
     }
 
     /** Runs a query that only reads, and sees all objects in one state. It waits for running changes and blocks new ones. */
@@ -634,6 +640,25 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @InternalApi
     public Instant wallTime() {
         return Instant.ofEpochMilli(wiring.state.settings().clock().wallMillis());
+    }
+
+    /** {@return the nanoseconds of the replica's ticker} */
+    @InternalApi
+    public long tickerNanos() {
+        return wiring.state.settings().monotonicNanos();
+    }
+
+    /** Lets a node say what its peers know of the replica's clock, until the subscription is closed. */
+    @InternalApi
+    @SuppressWarnings("ReferenceEquality") // a later node may have set its own
+    public Subscription witnessClockBy(ClockWitness node) {
+        HybridClock clock = wiring.state.settings().clock();
+        clock.setWitness(node);
+        return () -> {
+            if (clock.witness() == node) {
+                clock.setWitness(ClockWitness.NONE);
+            }
+        };
     }
 
     /** {@return whether the calling thread can change the replica} */

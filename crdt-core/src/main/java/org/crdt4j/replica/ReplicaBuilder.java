@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ClockWitness;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -65,6 +66,7 @@ public final class ReplicaBuilder {
     /* 0 if it is not set */
     private long forgetAfterMillis;
     private @Nullable ForeignClasses sharedClasses;
+    private ClockWitness witness = ClockWitness.NONE;
 
     final List<Consumer<? super LateChange>> lateChangeListeners = new ArrayList<>(0);
     Role role = Role.INDEPENDENT;
@@ -350,6 +352,7 @@ public final class ReplicaBuilder {
 
     ReplicaSettings settings() {
         HybridClock clock = new HybridClock(time, maxSkew, HybridTimestamp.ZERO);
+        clock.setWitness(witness);
         return new ReplicaSettings(
                 codec,
                 clock,
@@ -407,6 +410,11 @@ public final class ReplicaBuilder {
         @Override
         public void setIdentities(Supplier<ReplicaId> newIdentities) {
             identities = newIdentities;
+        }
+
+        @Override
+        public void setClockWitness(ClockWitness newWitness) {
+            witness = newWitness;
         }
 
         @Override

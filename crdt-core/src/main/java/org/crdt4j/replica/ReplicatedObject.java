@@ -7,12 +7,14 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ClockWitness;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.replica.store.Attachments;
 import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.write.Admission;
@@ -66,7 +68,9 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     }
 
     /** Like {@link #ask}, but without a lock if the object is unchanged. It is short, so that the JIT compiler inlines it with the query. */
-    <V, R> R lookUp(Lookup<? super T, V, R> query, Object key) {
+    @InternalApi
+    @SuppressWarnings("exports") // only this module calls it
+    public <V, R> R lookUp(Lookup<? super T, V, R> query, Object key) {
         V snapshot = access instanceof LiveObjects live ? query.snapshotIn(live.published(this)) : null;
         return snapshot != null ? query.inSnapshot().apply(snapshot, key) : access.lookUp(this, query, key);
     }
@@ -88,7 +92,10 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         return access == issuer;
     }
 
-    Admission admission() {
+    /** {@return the checks for values that are put into the object} */
+    @InternalApi
+    @SuppressWarnings("exports") // only this module calls it
+    public Admission admission() {
         return access.admission(name);
     }
 
@@ -104,10 +111,29 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         return admission().id();
     }
 
+    /** {@return what others have said about the replica's clock} */
+    @InternalApi
+    public ClockWitness clockWitness() {
+        return access.isReadOnly() ? ClockWitness.NONE : admission().clock().witness();
+    }
+
     /** {@return the bytes of a value in the replica's codec} */
     @InternalApi
     public byte[] encode(Object value) {
         return admission().codec().plain().encode(WireFormat.value(), value);
+    }
+
+    /** {@return what the handles of the replica's objects share in this process} */
+    @InternalApi
+    @SuppressWarnings("exports") // only this module calls it
+    public Attachments attachments() {
+        return access.attachments(name);
+    }
+
+    /** Runs an action like a listener of the object, after the calls for all changes so far. */
+    @InternalApi
+    public void afterListeners(Runnable action) {
+        access.afterListeners(name, type, action);
     }
 
     void checkSingle() {
@@ -168,7 +194,9 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     }
 
     /** Changes the object by one mutator that returns its delta. Its values are known to be sendable, and short if the flag is set. */
-    void apply(Mutator<T, D> mutator, boolean isShort) {
+    @InternalApi
+    @SuppressWarnings("exports") // only this module calls it
+    public void apply(Mutator<T, D> mutator, boolean isShort) {
         if (isShort) {
             access.updateSmall(this, mutator);
         } else {

@@ -25,6 +25,7 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.parts.ObjectSource;
 import org.crdt4j.replica.rights.RightsSearch;
+import org.crdt4j.replica.store.Attachments;
 import org.crdt4j.replica.store.Lookup;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.write.Admission;
@@ -132,6 +133,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
      * @param after its replacement
      */
     protected final void replaced(Replica before, Replica after) {
+        after.objects.attachments().takeOver(before.objects.attachments());
         listening.forEach(each -> each.move(before, after));
     }
 
@@ -549,6 +551,19 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         @Override
         public Admission admission(String object) {
             return use(object, replica -> replica.objects.admission(object));
+        }
+
+        @Override
+        public Attachments attachments(String object) {
+            return use(object, replica -> replica.objects.attachments());
+        }
+
+        @Override
+        public void afterListeners(String object, CrdtType<?, ?, ?> type, Runnable action) {
+            use(object, replica -> {
+                replica.objects.afterListeners(object, type, action);
+                return true;
+            });
         }
 
         @Override

@@ -9,6 +9,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.identity.MemberIdentities;
+import org.crdt4j.replica.store.Attachments;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Draft;
@@ -117,6 +118,11 @@ public final class Transaction implements ReplicaObjects {
         @Override
         public Admission admission(String object) {
             return lookup.admission(object);
+        }
+
+        @Override
+        public Attachments attachments(String object) {
+            return lookup.attachments();
         }
 
         @Override

@@ -102,7 +102,12 @@ public final class Compactor {
 
     /** Returns a report that asks for the peer's, if one is due. The peer must have {@link Capability#PROGRESS}. */
     public Optional<byte[]> ask() {
-        if (!isReportDue()) {
+        return isReportDue() ? askNow() : Optional.empty();
+    }
+
+    /** Like {@link #ask}, also if none is due. */
+    public Optional<byte[]> askNow() {
+        if (mayBeForked.getAsBoolean()) {
             return Optional.empty();
         }
         Optional<byte[]> report = report(true);
@@ -127,6 +132,7 @@ public final class Compactor {
 
     /** Takes the report of a peer, and replies if it asks. */
     public Reaction receive(Message.Progress report) {
+        state.settings().clock().witness().heard(report.sender(), report.time());
         if (mayBeForked.getAsBoolean()) {
             return Reactions.NOTHING;
         }

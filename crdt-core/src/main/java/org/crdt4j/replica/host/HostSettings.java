@@ -4,8 +4,10 @@ package org.crdt4j.replica.host;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ClockWitness;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.ForeignClasses;
@@ -43,6 +45,30 @@ public final class HostSettings {
     public static ReplicaBuilder withIdentities(ReplicaBuilder settings, Supplier<ReplicaId> identities) {
         settings.parts().setIdentities(identities);
         return settings;
+    }
+
+    /**
+     * Lets the replicas of a device erase data only by the time of its server. Call it after setting their clock.
+     *
+     * @param told returns the milliseconds that the server has last told, or 0 if it has not
+     */
+    public static ReplicaBuilder withServerTime(ReplicaBuilder settings, LongSupplier told) {
+        settings.parts().setClockWitness(new ServerTime(told, settings.parts().clock()));
+        return settings;
+    }
+
+    /* The clock of a device may be changed at any moment, so no time that has passed on it is added. */
+    private record ServerTime(LongSupplier told, Clock clock) implements ClockWitness {
+        @Override
+        public long confirmed(long now) {
+            return Math.min(now, told.getAsLong());
+        }
+
+        @Override
+        public boolean mayBeBehind(long tolerance) {
+            long time = told.getAsLong();
+            return time == 0 || time - clock.millis() > tolerance;
+        }
     }
 
     /** Lets the replicas of a builder share the descriptions of classes that their host keeps. */

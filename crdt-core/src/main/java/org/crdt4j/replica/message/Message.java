@@ -63,11 +63,19 @@ public sealed interface Message {
 
         /** Returns the version of the sender. */
         public VersionVector version() {
+            return ofSender().has();
+        }
+
+        /** Returns the milliseconds of the sender's wall clock when it made this report. */
+        public long time() {
+            return ofSender().reported();
+        }
+
+        private Member ofSender() {
             return members.stream()
                     .filter(member -> member.id().equals(sender))
                     .findFirst()
-                    .orElseThrow()
-                    .has();
+                    .orElseThrow();
         }
     }
 

@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.crdt4j.causality.ClockWitness;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.ForeignClasses;
@@ -27,6 +28,8 @@ public interface BuilderParts {
     void setForeignClasses(ForeignClasses classes);
 
     void setIdentities(Supplier<ReplicaId> identities);
+
+    void setClockWitness(ClockWitness witness);
 
     /** Keeps the replicas from deleting expired objects and from bringing their content back. */
     void keepExpiredObjects();

@@ -6,6 +6,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.document.Document;
+import org.crdt4j.replica.store.Attachments;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
@@ -21,6 +22,7 @@ public final class ObjectLookup {
     private final ObjectStore objects;
     private final ValueChecks valueChecks;
     private final UnreadableObjects unreadable;
+    private final Attachments attachments = new Attachments();
 
     public ObjectLookup(
             ReplicaSettings settings,
@@ -73,6 +75,11 @@ public final class ObjectLookup {
     /** Returns the checks for the values of an object. Needs no lock. */
     public Admission admission(String object) {
         return new Admission(settings.codec().plain(), settings.clock(), identity.id(), object);
+    }
+
+    /** Returns what the handles of the objects share. Needs no lock. */
+    public Attachments attachments() {
+        return attachments;
     }
 
     /** Returns mutators of the application whose values are checked before they are put into an object. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,8 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import org.crdt4j.net.compat.OlderNodes;
+import org.crdt4j.net.internal.BoundedMap;
 
 /**
  * Finds the time up to which a node {@linkplain GossipNode#completeAsOf has all changes}. Thread-safe.
@@ -21,11 +23,26 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p>A round begins when all expected nodes are present. It notes the time, and catches up with exactly the members that are present then.
  * A successor cannot answer for a member that has gone since, because that member may have handed its changes to a node that had already
  * answered. The round is repeated instead.
+ *
+ * <p>A success holds for the members that took part, so each name has a time of its own, and a list gets the earliest of its names.
  */
 final class Completeness {
+    /* Names come and go with deployments. One that is forgotten only has to be reached again. */
+    private static final int MAX_NAMES = 10_000;
+
+    /* A peer that is starting or stopping may not tell its time. */
+    private static final long COMPARISON_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final Duration COMPARISON_REVIEW = Duration.ofMillis(5);
+
+    /** One of the processes that use a name at the same time, counted from 1. */
+    private record Writer(String name, int number) {}
+
     private final Driver driver;
     private final InstantSource clock;
-    private final AtomicReference<Instant> proven = new AtomicReference<>(Instant.EPOCH);
+
+    /* guarded by its monitor */
+    private final Map<Writer, Instant> proven = new BoundedMap<>(MAX_NAMES);
 
     Completeness(Driver driver, InstantSource clock) {
         this.driver = driver;
@@ -48,12 +65,38 @@ final class Completeness {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return proven.updateAndGet(this::unlessAhead);
+        synchronized (proven) {
+            forgetTimesAhead();
+            return writers(expected).stream()
+                    .map(writer -> proven.getOrDefault(writer, Instant.EPOCH))
+                    .min(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
+    }
+
+    private void prove(Collection<String> others, Instant time) {
+        List<String> names = new ArrayList<>(others);
+        names.add(driver.participant().name());
+        synchronized (proven) {
+            forgetTimesAhead();
+            for (Writer writer : writers(names)) {
+                Instant last = proven.remove(writer);
+                proven.put(writer, last != null && last.isAfter(time) ? last : time);
+            }
+        }
     }
 
     /* A time from before the clock was set back would claim changes that are still to be made. */
-    private Instant unlessAhead(Instant time) {
-        return time.isAfter(clock.instant()) ? Instant.EPOCH : time;
+    private void forgetTimesAhead() {
+        Instant now = clock.instant();
+        proven.values().removeIf(time -> time.isAfter(now));
+    }
+
+    private static List<Writer> writers(List<String> names) {
+        Map<String, Integer> counts = new HashMap<>();
+        List<Writer> writers = new ArrayList<>();
+        names.forEach(name -> writers.add(new Writer(name, counts.merge(name, 1, Integer::sum))));
+        return writers;
     }
 
     private void advance(List<String> expected, long deadline) throws InterruptedException {
@@ -65,7 +108,8 @@ final class Completeness {
             absent.remove(driver.participant().name());
             others.values().forEach(absent::remove);
             if (hasData && absent.isEmpty() && catchUp(others.keySet(), deadline)) {
-                proven.updateAndGet(last -> unlessAhead(last).isAfter(start) ? last : start);
+                driver.clocks().ifPresent(clocks -> compare(clocks, others.size(), deadline));
+                prove(others.values(), start);
                 return;
             }
             driver.awaitUntil(Duration.ofNanos(untilReview(deadline)), driver::hasLeft);
@@ -77,6 +121,45 @@ final class Completeness {
                 return;
             }
         }
+    }
+
+    /* The caller is about to decide by the time, so a clock that has jumped must be noticed first. */
+    private void compare(PeerClocks clocks, int members, long deadline) {
+        if (members == 0) {
+            clocks.alone();
+            return;
+        }
+        long end = System.nanoTime() + Math.min(COMPARISON_NANOS, deadline - System.nanoTime());
+        boolean asks = clocks.needsComparison();
+        while (asks) {
+            long before = clocks.reports();
+            int asked = sendDigests();
+            while (clocks.needsComparison() && clocks.reports() < before + asked && mayWait(end)) {
+                driver.awaitUntil(COMPARISON_REVIEW, driver::hasLeft);
+            }
+            asks = asked > 0 && clocks.needsProof() && mayWait(end);
+        }
+    }
+
+    private boolean mayWait(long end) {
+        return untilReview(end) > 0
+                && !driver.hasLeft()
+                && !Thread.currentThread().isInterrupted();
+    }
+
+    /* While the clock is in doubt, a report follows each digest. Returns their number. */
+    private int sendDigests() {
+        return driver.stepFor((engine, now) -> {
+            List<Link> links = engine.roster().links().stream()
+                    .filter(link -> link.peer != null && !OlderNodes.isOlder(link.peer))
+                    .limit(PeerClocks.PEERS)
+                    .toList();
+            for (Link link : links) {
+                link.outbox.digest();
+                engine.outputs().wake(link);
+            }
+            return links.size();
+        });
     }
 
     /* The keys leave out the incarnation, since a member that has restarted from its storage may be listed under two. */

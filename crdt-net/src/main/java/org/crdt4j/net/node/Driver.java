@@ -54,6 +54,7 @@ final class Driver {
     private final PushFeed pushes;
     private final AuditSchedule audits = new AuditSchedule();
     private final SerialTasks notices = new SerialTasks();
+    private final Optional<PeerClocks> clocks;
     private final Map<Link, ConnectionThreads> connections = new ConcurrentHashMap<>();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
@@ -84,6 +85,7 @@ final class Driver {
         log = new NodeLog(self.name(), setup.config().cluster(), this::now);
         loopback = new LoopbackCheck(log.formation());
         this.recorder = recorder;
+        clocks = self.newPeerClocks();
         this.listeners = List.copyOf(listeners);
         listenerThread = new ListenerThread(setup.threads());
         long nonce = OlderNodes.nonce(setup.random().nextLong());
@@ -654,7 +656,9 @@ final class Driver {
         Subscription data = participant().hasDataWhen(() -> readiness().hasData());
         Subscription members = participant().membersFrom(this::runningMembers);
         Subscription end = participant().onClose(() -> isReplicaClosed = true);
+        Optional<Subscription> witness = clocks.map(PeerClocks::attach);
         return () -> {
+            witness.ifPresent(Subscription::close);
             data.close();
             members.close();
             end.close();
@@ -681,6 +685,10 @@ final class Driver {
 
     Participant participant() {
         return setup.participant();
+    }
+
+    Optional<PeerClocks> clocks() {
+        return clocks;
     }
 
     Counters counters() {

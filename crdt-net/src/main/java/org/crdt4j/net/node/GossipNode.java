@@ -261,8 +261,8 @@ public final class GossipNode implements AutoCloseable {
 
     /**
      * Catches up with all nodes, and returns the time up to which the replica has every change that any of them has made. If that does not
-     * succeed in time, it returns the time of the last success, and logs the cause. So the time stands still on both sides of a partition,
-     * however long that lasts, and while a listed node is down.
+     * succeed in time, it returns the time up to which it last had the changes of all listed nodes, and logs the cause. So the time
+     * stands still on both sides of a partition, however long that lasts, and while a listed node is down.
      *
      * <pre>{@code
      * Instant complete = node.completeAsOf(List.of("eu", "us", "asia"), Duration.ofSeconds(5));
@@ -278,8 +278,8 @@ public final class GossipNode implements AutoCloseable {
      *     the same time. Add a node before its first write, and remove it when it has ended for good
      * @param timeout the longest time to wait; zero asks no node and returns the time of the last success. The wait also ends when the node
      *     stops, or when the thread is interrupted, which stays set
-     * @return the time, in whole milliseconds; {@link Instant#EPOCH} if there was no success since this node started, or if the clock was
-     *     set back behind the last one
+     * @return the time, in whole milliseconds; {@link Instant#EPOCH} if a listed node has not been reached since this one started, or if the
+     *     clock was set back behind the last success
      * @throws IllegalArgumentException if the list is empty or the timeout is negative
      */
     public Instant completeAsOf(Collection<String> nodes, Duration timeout) {

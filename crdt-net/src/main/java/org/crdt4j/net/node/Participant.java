@@ -110,6 +110,11 @@ interface Participant {
         return () -> {};
     }
 
+    /** Returns a new comparison of the replica's clock with those of its peers, if it has a clock. */
+    default Optional<PeerClocks> newPeerClocks() {
+        return Optional.empty();
+    }
+
     /** Registers a listener for the closing of the replica. It must not block. */
     default Subscription onClose(Runnable listener) {
         return () -> {};
@@ -254,6 +259,11 @@ interface Participant {
         @Override
         public Subscription membersFrom(Supplier<Map<ReplicaId, Boolean>> node) {
             return replica.succession().membersFrom(node);
+        }
+
+        @Override
+        public Optional<PeerClocks> newPeerClocks() {
+            return Optional.of(new PeerClocks(replica));
         }
 
         @Override

@@ -31,6 +31,7 @@ public final class Device {
     private final long run = new SecureRandom().nextLong();
     private volatile long offset;
     private long saved;
+    private volatile long told;
 
     /** Reads the key from a store, or makes one. */
     public Device(Store store, LongSupplier clock) {
@@ -61,6 +62,11 @@ public final class Device {
         return Clocks.ofMillis(() -> clock.getAsLong() + offset);
     }
 
+    /** Returns the milliseconds that the server has last told in this run, or 0. */
+    long told() {
+        return told;
+    }
+
     /**
      * Takes the time of the server. Only a clock that is behind is remembered: if it is set right meanwhile, writes are too late, which an
      * upload corrects. Only the connection's queue calls this.
@@ -72,6 +78,7 @@ public final class Device {
         long difference = serverMillis - clock.getAsLong();
         long delay = Math.max(0, Math.min(delayMillis, LONGEST_DELAY_MILLIS));
         offset = -LEAST_MILLIS - delay < difference && difference < LEAST_MILLIS ? 0 : difference;
+        told = Math.max(0, serverMillis);
         long behind = Math.max(0, offset);
         if (Math.abs(behind - saved) >= LEAST_MILLIS) {
             byte[] before = store.mark(Secrets.SPACE, BEHIND);

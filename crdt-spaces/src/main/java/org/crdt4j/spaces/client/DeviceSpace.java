@@ -16,6 +16,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.host.HostSettings;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.host.UnsentState;
 import org.crdt4j.spaces.LostChangesException;
@@ -70,11 +71,12 @@ final class DeviceSpace extends LoadedSpace {
 
     /* A device keeps empty objects, since the server may not know of their removal yet. */
     private static ReplicaBuilder builder(String name, Context context, Device device) {
-        return context.settings()
+        ReplicaBuilder builder = context.settings()
                 .replica(name, RECENT_EVENT_BYTES)
                 .time(device.time())
                 .retention(ChronoUnit.FOREVER.getDuration())
                 .id(device.newIdentity(name));
+        return HostSettings.withServerTime(builder, device::told);
     }
 
     /** Returns a space that the client has loaded. All of them are of this class. */
