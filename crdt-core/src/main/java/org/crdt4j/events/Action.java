@@ -2,13 +2,16 @@
 package org.crdt4j.events;
 
 /**
- * What the application does about a decided case or an oversold order. It runs on the thread that calls {@code upkeep},
+ * What the application does about a decided case, a refund, or a served or oversold order. It runs on the thread that calls {@code upkeep},
  * under no lock of the library.
  *
  * <p>An action runs <b>at least once</b>. One of the replicas that call {@code upkeep} runs all actions of an object,
  * so in a calm cluster each runs once. If that replica completes no action while one is due, another takes over after
  * about a minute, or after two periods of the upkeep if that is longer. An action can therefore run again after a crash,
  * on both sides of a partition, or if it takes over a minute.
+ *
+ * <p>New actions run before those that have failed. The next upkeep tries a failed one again. After further failures it
+ * waits for 2 seconds, and twice as long each time, up to 5 minutes. Each replica counts its own failures.
  *
  * @param <T> what the action is about
  */
@@ -20,7 +23,7 @@ public interface Action<T> {
      *
      * @param key is the same at all replicas and in each repetition; use it as the primary key of an outbox table. It
      *     begins with the name of the object, so add the name of the space if several spaces use that name
-     * @throws Exception if the action has failed; that is logged, and the next {@code upkeep} tries again
+     * @throws Exception if the action has failed; that is logged, and a later {@code upkeep} tries again
      */
     void run(String key, T subject) throws Exception;
 }

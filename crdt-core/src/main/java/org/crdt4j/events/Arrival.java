@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.events;
 
-/** The answer to an event. A consumer can go on with its next event after each of them. */
+/**
+ * The answer to an event. A consumer can go on with its next event after each of them, once it has kept a refused event
+ * as a dead letter. Send a dead letter again only with its own time.
+ */
 public enum Arrival {
     /** The event is recorded. Two replicas that get it at once both answer this, and it still counts once. */
     NEW,
@@ -10,8 +13,11 @@ public enum Arrival {
      * with an earlier time, that event takes its place, so that the order of arrival does not matter.
      */
     REPEATED,
-    /** The event is not recorded, because it is older than the {@link Lateness} allows. */
+    /**
+     * The event is not recorded, because it is older than the {@link Lateness} allows. An answer to a case, a deletion
+     * and a removal are not too late while their subject may be there.
+     */
     TOO_LATE,
-    /** The event is not recorded, because its time is too far in the future. */
+    /** The event is not recorded, because its time is too far in the future. It counts if it is sent again at that time. */
     TOO_FAR_AHEAD
 }

@@ -20,6 +20,12 @@ record ArticleLedger(Balance balance, @Nullable MovementTree movements) {
         return order.counts() && (found == null || found.isApplied());
     }
 
+    /** Returns whether {@link #before} has anything. It allocates nothing. */
+    boolean hasBefore(Instant limit, boolean onlyUnserved) {
+        Movement first = MovementTree.first(movements, onlyUnserved);
+        return first != null && first.time().isBefore(limit);
+    }
+
     /** Returns a batch of the earliest movements before a time. It does not end between two with equal times. */
     List<Movement> before(Instant limit, boolean onlyUnserved) {
         List<Movement> batch = new ArrayList<>();

@@ -7,32 +7,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of one order or delivery. Its key is {@code article/id/order} or {@code article/id/delivery}.
+ * What is known of one order, delivery or adjustment. Its key is {@code article/id/} and that word.
  *
  * @param time the time of the event; until an order has come, the time of its cancellation
- * @param units positive for a delivery, negative for an order, and 0 until the order has come
+ * @param units positive for a delivery, negative for an order, and 0 until the order has come; any for an adjustment
  * @param cancellableMillis for how long an order can be cancelled; it is stored, so that no setting changes a decision
  * @param stage {@link #OPEN}, {@link #OVERSOLD} or {@link #HANDLED}. That an order is served is computed, never stored
+ * @param isAdjustment whether its units apply whatever the stock is
  */
 record Booking(
         Instant time,
         int units,
         long cancellableMillis,
         @Nullable Instant cancelled,
-        int stage) implements Summary<Booking> {
+        int stage,
+        boolean isAdjustment) implements Summary<Booking> {
+
+    static final String ORDER = "order";
+    static final String DELIVERY = "delivery";
+    static final String ADJUSTMENT = "adjustment";
 
     static final int OPEN = 0;
     static final int OVERSOLD = 1;
     static final int HANDLED = 2;
 
-    static final Layout<Booking> LAYOUT = new Layout<>(
-            4,
-            stored -> new Booking(
-                    (Instant) stored.get(1),
-                    (Integer) stored.get(2),
-                    (Long) stored.get(3),
-                    (Instant) stored.get(4),
-                    (Integer) stored.get(5)));
+    private static final int LAYOUT_OF_ADJUSTMENT = 8;
+
+    static final Layout<Booking> LAYOUT = new Layout<>(4, LAYOUT_OF_ADJUSTMENT, Booking::read);
 
     private static final Comparator<Booking> PRECEDENCE = Comparator.<Booking, Boolean>comparing(
                     booking -> booking.units == 0)
@@ -40,8 +41,22 @@ record Booking(
             .thenComparingInt(Booking::units)
             .thenComparingLong(Booking::cancellableMillis);
 
-    static String key(String article, String id, boolean isOrder) {
-        return Balance.key(article) + "/" + Keys.escaped(Keys.checked(id, "id")) + (isOrder ? "/order" : "/delivery");
+    private static Booking read(List<?> stored) {
+        Instant time = (Instant) stored.get(1);
+        int units = (Integer) stored.get(2);
+        return stored.get(0).equals(LAYOUT_OF_ADJUSTMENT)
+                ? new Booking(time, units, 0, null, OPEN, true)
+                : new Booking(
+                        time, units, (Long) stored.get(3), (Instant) stored.get(4), (Integer) stored.get(5), false);
+    }
+
+    static String key(String article, String id, String kind) {
+        return Balance.key(article) + "/" + Keys.escaped(Keys.checked(id, "id")) + "/" + kind;
+    }
+
+    /** Returns the key with the same article and ID, and another last part. */
+    static String sibling(String key, String kind) {
+        return key.substring(0, key.lastIndexOf('/') + 1) + kind;
     }
 
     static String balanceKey(String key) {
@@ -55,6 +70,16 @@ record Booking(
     /** Whether it takes part in the computation of the stock. */
     boolean counts() {
         return units != 0 && stage == OPEN;
+    }
+
+    /** Whether it is an order that has come. */
+    boolean isOrder() {
+        return units < 0 && !isAdjustment;
+    }
+
+    /** Whether it is an order that is neither cancelled nor marked as oversold. */
+    boolean isOpenOrder() {
+        return isOrder() && stage == OPEN && !isCancelled();
     }
 
     boolean isCancellableAt(Instant moment) {
@@ -71,7 +96,7 @@ record Booking(
     }
 
     Booking at(int newStage) {
-        return new Booking(time, units, cancellableMillis, cancelled, newStage);
+        return new Booking(time, units, cancellableMillis, cancelled, newStage, isAdjustment);
     }
 
     @Override
@@ -82,11 +107,14 @@ record Booking(
                 first.units,
                 first.cancellableMillis,
                 Summary.first(cancelled, other.cancelled, Comparator.<Instant>naturalOrder()),
-                Math.max(stage, other.stage));
+                Math.max(stage, other.stage),
+                isAdjustment);
     }
 
     @Override
     public List<?> stored() {
-        return LAYOUT.of(time, units, cancellableMillis, cancelled, stage);
+        return isAdjustment
+                ? LAYOUT.variantOf(time, units)
+                : LAYOUT.of(time, units, cancellableMillis, cancelled, stage);
     }
 }

@@ -5,14 +5,20 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.crdt4j.internal.SortedTree;
 
-/** The cases in three disjoint groups. Idle ones are ordered by their last event, and the others by their opening. */
+/**
+ * The cases in three disjoint groups. Idle ones are ordered by their last event, and the others by their opening.
+ *
+ * @param refundable the cases, due or idle, that would have a due refund if the application asked for refunds
+ */
 record CaseIndex(
         SortedTree<TimedKey, CaseSummary> pending,
         SortedTree<TimedKey, CaseSummary> due,
-        SortedTree<TimedKey, CaseSummary> idle)
+        SortedTree<TimedKey, CaseSummary> idle,
+        SortedTree<TimedKey, CaseSummary> refundable)
         implements Index<CaseIndex> {
 
-    static final CaseIndex EMPTY = new CaseIndex(SortedTree.empty(), SortedTree.empty(), SortedTree.empty());
+    static final CaseIndex EMPTY =
+            new CaseIndex(SortedTree.empty(), SortedTree.empty(), SortedTree.empty(), SortedTree.empty());
 
     @Override
     public CaseIndex with(List<Change> changes) {
@@ -36,11 +42,13 @@ record CaseIndex(
     }
 
     private CaseIndex inGroupOf(CaseSummary summary, UnaryOperator<SortedTree<TimedKey, CaseSummary>> change) {
+        SortedTree<TimedKey, CaseSummary> refunds =
+                summary.dueRefunds().isEmpty() ? refundable : change.apply(refundable);
         if (summary.isIdle()) {
-            return new CaseIndex(pending, due, change.apply(idle));
+            return new CaseIndex(pending, due, change.apply(idle), refunds);
         }
         return summary.isDue()
-                ? new CaseIndex(pending, change.apply(due), idle)
-                : new CaseIndex(change.apply(pending), due, idle);
+                ? new CaseIndex(pending, change.apply(due), idle, refunds)
+                : new CaseIndex(change.apply(pending), due, idle, refunds);
     }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param opening null until the event that opens the case has come
  * @param last the time of the latest event or action
  * @param handled the status for which the action has run; pending if none has
+ * @param refunded the services whose refund has run
  */
 record CaseSummary(
         @Nullable Payload opening,
@@ -20,7 +21,8 @@ record CaseSummary(
         Set<String> confirmed,
         Set<String> rejected,
         Instant last,
-        Cases.Status handled)
+        Cases.Status handled,
+        Set<String> refunded)
         implements Summary<CaseSummary> {
 
     /* A case only moves forward in this list, and the stored form has the index. */
@@ -30,16 +32,22 @@ record CaseSummary(
     @SuppressWarnings("unchecked")
     static final Layout<CaseSummary> LAYOUT = new Layout<>(
             2,
+            7,
             stored -> new CaseSummary(
                     Payload.read(stored.get(1)),
                     (Set<String>) stored.get(2),
                     (Set<String>) stored.get(3),
                     (Set<String>) stored.get(4),
                     (Instant) stored.get(5),
-                    STATUSES.get((Integer) stored.get(6))));
+                    STATUSES.get((Integer) stored.get(6)),
+                    stored.size() > 7 ? (Set<String>) stored.get(7) : Set.of()));
 
     static CaseSummary ofAnswer(Set<String> confirmed, Set<String> rejected, Instant time) {
-        return new CaseSummary(null, Set.of(), confirmed, rejected, time, Cases.Status.PENDING);
+        return new CaseSummary(null, Set.of(), confirmed, rejected, time, Cases.Status.PENDING, Set.of());
+    }
+
+    static CaseSummary ofOpening(Payload opening, Set<String> required) {
+        return new CaseSummary(opening, required, Set.of(), Set.of(), opening.time(), Cases.Status.PENDING, Set.of());
     }
 
     Cases.Status status() {
@@ -59,7 +67,23 @@ record CaseSummary(
     }
 
     CaseSummary handledAt(Instant now) {
-        return new CaseSummary(opening, required, confirmed, rejected, Summary.later(last, now), status());
+        return new CaseSummary(opening, required, confirmed, rejected, Summary.later(last, now), status(), refunded);
+    }
+
+    /** Returns the services that have confirmed this rejected case and whose refund has not run, sorted. */
+    List<String> dueRefunds() {
+        if (confirmed.size() == refunded.size() || status() != Cases.Status.REJECTED) {
+            return List.of();
+        }
+        return confirmed.stream()
+                .filter(service -> !refunded.contains(service))
+                .sorted()
+                .toList();
+    }
+
+    CaseSummary refundedAt(String service, Instant now) {
+        Set<String> all = union(refunded, Set.of(service));
+        return new CaseSummary(opening, required, confirmed, rejected, Summary.later(last, now), handled, all);
     }
 
     @Override
@@ -70,7 +94,8 @@ record CaseSummary(
                 union(confirmed, other.confirmed),
                 union(rejected, other.rejected),
                 Summary.later(last, other.last),
-                handled.compareTo(other.handled) > 0 ? handled : other.handled);
+                handled.compareTo(other.handled) > 0 ? handled : other.handled,
+                union(refunded, other.refunded));
     }
 
     private static Set<String> union(Set<String> one, Set<String> other) {
@@ -84,6 +109,9 @@ record CaseSummary(
 
     @Override
     public List<?> stored() {
-        return LAYOUT.of(Payload.stored(opening), required, confirmed, rejected, last, STATUSES.indexOf(handled));
+        int action = STATUSES.indexOf(handled);
+        return refunded.isEmpty()
+                ? LAYOUT.of(Payload.stored(opening), required, confirmed, rejected, last, action)
+                : LAYOUT.variantOf(Payload.stored(opening), required, confirmed, rejected, last, action, refunded);
     }
 }

@@ -12,23 +12,29 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.Subscription;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Cases that are pending until the named services have confirmed or one has rejected, such as payments. Thread-safe.
  *
- * <p>The events of a case may come in any order, and each takes constant time. A rejection wins whatever its time. If
- * it comes after the action for the confirmed case, the action runs a second time, for the rejected case and with
+ * <p>The events of a case may come in any order, and each takes constant time. An answer to a known case counts
+ * however late it comes, and a rejection wins whatever its time. So a second attempt needs a case of its own. If a
+ * rejection comes after the action for the confirmed case, the action runs a second time, for the rejected case and with
  * another key. In a partition these two actions can run in either order.
  *
  * @param <V> the data of a case; it must be immutable, and of a class that the codec knows
  */
 public final class Cases<V> {
 
+    private static final String TIMEOUT = "timeout";
+
     private final EventTable table;
     private final Duration keep;
-    private final ActionRunner<CaseSummary, Case<V>> actions;
+    private final @Nullable Action<? super Refund<V>> refunds;
 
     /** The status of a case. */
     public enum Status {
@@ -50,20 +56,41 @@ public final class Cases<V> {
     public record Case<V>(
             String id, V value, Instant time, Status status, Set<String> missing, Set<String> rejectedBy) {}
 
-    private Cases(EventTable table, Duration keep) {
+    /**
+     * A confirmation of a rejected case, which its service has to undo.
+     *
+     * @param rejected the case
+     * @param service the service that has confirmed it
+     */
+    public record Refund<V>(Case<V> rejected, String service) {}
+
+    private Cases(EventTable table, Duration keep, @Nullable Action<? super Refund<V>> refunds) {
         this.table = table;
         this.keep = Lateness.checked(keep, "keep");
-        this.actions = new ActionRunner<>(table, CaseSummary.LAYOUT, this::dueOf);
+        this.refunds = refunds;
     }
 
     /**
      * Returns the cases with a name in a replica, a space, Kafka's objects or a transaction.
      *
      * @param keep for how long a case is remembered after its action, so that it can be read and rejected, and for how
-     *     long an answer waits for its case. It has to be longer than any partition or absence of a node
+     *     long an answer waits for its case. It has to be longer than any partition or absence of a node, and
+     *     than the time in which a chargeback can come
      */
     public static <V> Cases<V> of(ReplicaObjects objects, String name, Lateness lateness, Duration keep) {
-        return new Cases<>(new EventTable(objects, name, lateness), keep);
+        return new Cases<>(new EventTable(objects, name, lateness), keep, null);
+    }
+
+    /**
+     * Returns the same cases, whose upkeep also runs an action for each service that has confirmed a rejected case,
+     * whichever of the two came first. It also runs for the rejected cases that are still kept from before its first use.
+     *
+     * <p>Use it for the upkeep at every replica, once none of them runs release 0.8.0.
+     *
+     * @param refund gets each such service, with the key {@code name/id/refund/service}
+     */
+    public Cases<V> withRefunds(Action<? super Refund<V>> refund) {
+        return new Cases<>(table, keep, Objects.requireNonNull(refund, "refund"));
     }
 
     /**
@@ -77,41 +104,58 @@ public final class Cases<V> {
             throw new IllegalArgumentException("a case needs at least one service that has to confirm");
         }
         services.forEach(service -> Keys.checked(service, "service"));
-        CaseSummary event = new CaseSummary(
-                table.payload(value, time), Set.copyOf(services), Set.of(), Set.of(), time, Status.PENDING);
-        return accept(id, event, known -> known.opening() != null);
+        Payload payload = table.payload(value, time);
+        Set<String> required = Set.copyOf(services);
+        Keys.checked(id, "id");
+        return table.counted(table.update(rows -> {
+            CaseSummary known = rows.get(id, CaseSummary.LAYOUT);
+            Payload opening = table.preferStored(payload, known == null ? null : known.opening());
+            Arrival arrival = table.lateness.of(time, table.clock.now());
+            return rows.accept(
+                    id, known, CaseSummary.ofOpening(opening, required), arrival, stored -> stored.opening() != null);
+        }));
     }
 
-    /** Records a confirmation. That of a service which the case does not name has no effect. */
+    /**
+     * Records a confirmation. That of a service which the case does not name has no effect on its status. It is too late
+     * only if its case is not known here, and it is older than both the lateness and {@code keep}.
+     */
     public Arrival confirm(String id, String service, Instant time) {
         CaseSummary event = CaseSummary.ofAnswer(Set.of(Keys.checked(service, "service")), Set.of(), time);
-        return accept(id, event, known -> known.confirmed().contains(service));
+        return answer(id, event, known -> known.confirmed().contains(service));
     }
 
-    /** Records a rejection. The case need not name the service, so you can end an overdue case as {@code "timeout"}. */
+    /** Records a rejection. The case need not name the service. It is too late only where a {@linkplain #confirm confirmation} is. */
     public Arrival reject(String id, String service, Instant time) {
         CaseSummary event = CaseSummary.ofAnswer(Set.of(), Set.of(Keys.checked(service, "service")), time);
-        return accept(id, event, known -> known.rejected().contains(service));
+        return answer(id, event, known -> known.rejected().contains(service));
     }
 
-    private Arrival accept(String id, CaseSummary event, Predicate<CaseSummary> hasEvent) {
+    private Arrival answer(String id, CaseSummary event, Predicate<CaseSummary> hasEvent) {
         Keys.checked(id, "id");
-        return table.update(rows -> rows.accept(id, CaseSummary.LAYOUT, event, event.last(), hasEvent));
+        Objects.requireNonNull(event.last(), "time");
+        return table.counted(table.update(rows -> {
+            CaseSummary known = rows.get(id, CaseSummary.LAYOUT);
+            Arrival arrival = table.lateness.ofEnding(event.last(), table.clock.now(), keep);
+            boolean isOpened = known != null && known.opening() != null;
+            return rows.accept(
+                    id, known, event, isOpened && arrival == Arrival.TOO_LATE ? Arrival.NEW : arrival, hasEvent);
+        }));
     }
 
     /** {@return a case, or nothing if it has not been opened or is forgotten} */
     public Optional<Case<V>> get(String id) {
-        if (id.equals(ActionLease.KEY)) {
-            return Optional.empty();
-        }
-        return table.find(id, CaseSummary.LAYOUT)
-                .filter(known -> known.opening() != null)
-                .map(known -> caseOf(id, known));
+        CaseSummary known = id.equals(ActionLease.KEY) ? null : table.find(id, CaseSummary.LAYOUT);
+        return known == null || known.opening() == null ? Optional.empty() : Optional.of(caseOf(id, known));
     }
 
-    /** {@return the pending cases that were opened at least a given time ago, the oldest first} */
+    /**
+     * Returns the pending cases that were opened at least a given time ago, the oldest first. Their answers may be in a
+     * queue or at another replica, so end them only with {@link #rejectOverdue}. A node that sees that its clock is ahead
+     * goes by the time of its peers.
+     */
     public List<Case<V>> overdue(Duration age) {
-        Instant limit = table.now().minus(Lateness.checked(age, "age"));
+        Instant limit = table.clock.notAhead().minus(Lateness.checked(age, "age"));
         List<Case<V>> overdue = new ArrayList<>();
         for (Map.Entry<TimedKey, CaseSummary> entry :
                 table.index(CaseIndex.EMPTY).pending()) {
@@ -123,9 +167,71 @@ public final class Cases<V> {
         return Collections.unmodifiableList(overdue);
     }
 
-    /** {@return the number of decided cases whose action has not succeeded yet} */
+    /**
+     * Rejects the pending cases for which no answer within a timeout can come any more, as the service {@code "timeout"}.
+     * Such an answer may be in the queue for the whole lateness, so a case is rejected when the timeout and both parts of
+     * the lateness have passed from its time to {@code completeAsOf}. Call it periodically, before {@link #upkeep}.
+     *
+     * <p>A node whose clock is far from those of its peers rejects nothing, and a device goes by the last time that its
+     * server has told it.
+     *
+     * @param timeout how long after the time of a case its services may answer
+     * @param completeAsOf a time at which all other replicas had nothing that this one lacks now, as from {@code
+     *     completeAsOf} of a gossip node. A replica without peers passes the present time. An earlier time does no harm
+     * @return the cases that this call has rejected, the oldest first
+     * @throws IllegalStateException inside a transaction
+     */
+    public List<Case<V>> rejectOverdue(Duration timeout, Instant completeAsOf) {
+        table.checkOutsideTransaction("rejectOverdue");
+        Instant limit = table.lateness
+                .closedBefore(table.clock.confirmed(), completeAsOf)
+                .minus(Lateness.checked(timeout, "timeout"));
+        List<String> overdue =
+                TimedKey.before(limit, table.index(CaseIndex.EMPTY).pending());
+        List<Case<V>> rejected = new ArrayList<>();
+        table.updateEach(overdue, CaseSummary.LAYOUT, (rows, id, known) -> {
+            Payload opening = known.opening();
+            if (opening != null && opening.time().isBefore(limit) && known.status() == Status.PENDING) {
+                CaseSummary ended = known.join(CaseSummary.ofAnswer(Set.of(), Set.of(TIMEOUT), table.clock.now()));
+                rows.put(id, ended);
+                rejected.add(caseOf(id, ended));
+            }
+        });
+        return Collections.unmodifiableList(rejected);
+    }
+
+    /** {@return the number of decided cases whose action has not succeeded yet, plus that of the {@linkplain #withRefunds refunds}} */
     public int dueActions() {
-        return table.index(CaseIndex.EMPTY).due().size();
+        CaseIndex index = table.index(CaseIndex.EMPTY);
+        int due = index.due().size();
+        if (refunds != null) {
+            for (Map.Entry<TimedKey, CaseSummary> entry : index.refundable()) {
+                due += entry.getValue().dueRefunds().size();
+            }
+        }
+        return due;
+    }
+
+    /**
+     * Calls a listener when {@link #get} shows something else for a case: it is opened, answered or forgotten, also by a peer.
+     *
+     * @throws IllegalStateException inside a transaction
+     */
+    public Subscription onChange(Consumer<? super ViewChange<Case<V>>> listener) {
+        return Watch.start(table, new Opened(), listener);
+    }
+
+    /** {@return the numbers of the events that were refused here} */
+    public RefusedEvents refused() {
+        return table.refused();
+    }
+
+    /**
+     * Removes all cases that this replica has seen, also the pending ones and their due actions. A concurrent event keeps
+     * its case, and a repeated one counts as new.
+     */
+    public void delete() {
+        table.delete();
     }
 
     /**
@@ -137,11 +243,13 @@ public final class Cases<V> {
      */
     public void upkeep(Action<? super Case<V>> action) {
         Objects.requireNonNull(action, "action");
-        Instant limit = table.lateness.closedBefore(table.beginUpkeep()).minus(keep);
+        table.checkOutsideTransaction("upkeep");
+        Instant limit = table.lateness.closedBefore(table.clock.confirmed()).minus(keep);
         CaseIndex index = table.index(CaseIndex.EMPTY);
         List<String> unknown = new ArrayList<>();
         table.updateEach(TimedKey.before(limit, index.idle()), CaseSummary.LAYOUT, (rows, id, known) -> {
-            if (known.isIdle() && known.last().isBefore(limit)) {
+            boolean hasDueRefunds = refunds != null && !known.dueRefunds().isEmpty();
+            if (known.isIdle() && !hasDueRefunds && known.last().isBefore(limit)) {
                 rows.remove(id);
                 if (known.opening() == null) {
                     unknown.add(id);
@@ -149,15 +257,38 @@ public final class Cases<V> {
             }
         });
         table.warn("has dropped answers for cases that were never opened or are forgotten", unknown);
-        actions.run(index.due(), action);
+        List<ActionRunner.Task<?>> tasks = new ArrayList<>();
+        index.due().forEach((place, known) -> tasks.add(decision(place.key(), known.status(), action)));
+        Action<? super Refund<V>> refund = refunds;
+        if (refund != null) {
+            index.refundable()
+                    .forEach((place, known) ->
+                            known.dueRefunds().forEach(service -> tasks.add(refund(place.key(), service, refund))));
+        }
+        ActionRunner.run(table, tasks);
     }
 
-    private Optional<ActionRunner.Due<CaseSummary, Case<V>>> dueOf(String id, CaseSummary known) {
-        if (!known.isDue()) {
-            return Optional.empty();
-        }
-        String key = Keys.escaped(id) + (known.status() == Status.CONFIRMED ? "/confirmed" : "/rejected");
-        return Optional.of(new ActionRunner.Due<>(key, caseOf(id, known), known.handledAt(table.now())));
+    private ActionRunner.Task<CaseSummary> decision(String id, Status status, Action<? super Case<V>> action) {
+        String end = Keys.escaped(id) + (status == Status.CONFIRMED ? "/confirmed" : "/rejected");
+        return new ActionRunner.Task<>(id, end, CaseSummary.LAYOUT, (rows, known) -> {
+            if (!known.isDue() || known.status() != status) {
+                return null;
+            }
+            return new ActionRunner.Due<>(
+                    key -> action.run(key, caseOf(id, known)), known.handledAt(table.clock.now()));
+        });
+    }
+
+    private ActionRunner.Task<CaseSummary> refund(String id, String service, Action<? super Refund<V>> action) {
+        String end = Keys.escaped(id) + "/refund/" + Keys.escaped(service);
+        return new ActionRunner.Task<>(id, end, CaseSummary.LAYOUT, (rows, known) -> {
+            if (!known.dueRefunds().contains(service)) {
+                return null;
+            }
+            return new ActionRunner.Due<>(
+                    key -> action.run(key, new Refund<>(caseOf(id, known), service)),
+                    known.refundedAt(service, table.clock.now()));
+        });
     }
 
     @SuppressWarnings("unchecked") // as in a map, the caller chooses the class of the values
@@ -172,5 +303,23 @@ public final class Cases<V> {
                 known.status(),
                 Collections.unmodifiableSet(missing),
                 Collections.unmodifiableSet(new TreeSet<>(known.rejected())));
+    }
+
+    private final class Opened implements Watch.View<TableVersion, Case<V>> {
+        @Override
+        public TableVersion present() {
+            return table.version();
+        }
+
+        @Override
+        public void forEachChange(TableVersion before, TableVersion after, Consumer<String> keys) {
+            before.forEachChangedKey(after, keys);
+        }
+
+        @Override
+        public @Nullable Case<V> get(TableVersion version, String id, Instant now) {
+            CaseSummary known = CaseSummary.LAYOUT.read(version.values(id));
+            return known == null || known.opening() == null ? null : caseOf(id, known);
+        }
     }
 }

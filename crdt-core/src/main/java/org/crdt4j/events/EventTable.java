@@ -3,25 +3,33 @@ package org.crdt4j.events;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Limits;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.ReplicatedObject;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
+import org.crdt4j.replica.store.Lookup;
+import org.crdt4j.replica.write.Admission;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,26 +46,46 @@ final class EventTable {
     /** The number of keys that the upkeep changes in one update. Other threads get the lock between two updates. */
     static final int BATCH = 500;
 
+    /* A summary with a value of this size and a short key is a short event for the replica. */
+    private static final int SHORT_VALUE = 400;
+
+    /* A value lies in two lists, those of its payload and of its summary. */
+    private static final int LISTS_AROUND_A_VALUE = 2;
+
+    private static final CausalType<
+                    ObservedRemoveMap<String, MultiValueRegister<List<?>>, DotFun<List<?>>, ValueChange<Set<List<?>>>>,
+                    DotMap<String, KeyStore<DotFun<List<?>>>>,
+                    MapChange<String, Optional<ValueChange<Set<List<?>>>>>>
+            TYPE = ObservedRemoveMap.of(MultiValueRegister.<List<?>>type());
+
+    private static final Lookup<ObservedRemoveMap<String, ?, DotFun<List<?>>, ?>, TableVersion, DotFun<List<?>>>
+            VALUES = new Lookup<>(
+                    map -> new TableVersion(map.frozenStore()), EventTable::valuesIn, TableVersion::values);
+
     private final ReplicatedObject<
                     ObservedRemoveMap<String, MultiValueRegister<List<?>>, DotFun<List<?>>, ValueChange<Set<List<?>>>>,
-                    ?,
+                    Causal<DotMap<String, KeyStore<DotFun<List<?>>>>>,
                     ?>
             object;
     private final boolean isInTransaction;
     final Lateness lateness;
+    final EventClock clock;
+
+    /* Threads that race create equivalent ones. */
+    private @Nullable Codecs codecs;
+
+    /** The codec of the replica, and the same with the limits that are left for a value inside a summary. */
+    private record Codecs(Codec whole, Codec inSummary) {}
 
     EventTable(ReplicaObjects objects, String name, Lateness lateness) {
-        this.object = objects.object(name, ObservedRemoveMap.of(MultiValueRegister.<List<?>>type()));
+        this.object = objects.object(name, TYPE);
         this.isInTransaction = objects instanceof Transaction;
         this.lateness = Objects.requireNonNull(lateness, "lateness");
+        this.clock = new EventClock(object, lateness);
     }
 
     String name() {
         return object.name();
-    }
-
-    Instant now() {
-        return Instant.ofEpochMilli(object.wallMillis());
     }
 
     /** Returns the number of the replica, which a restart from a storage keeps. */
@@ -65,37 +93,131 @@ final class EventTable {
         return object.writer().id();
     }
 
+    // --- values of the application
+
     Payload payload(Object value, Instant time) {
         Objects.requireNonNull(value, "value");
         return Payload.of(Objects.requireNonNull(time, "time"), value, object.encode(value));
     }
 
-    /** Returns the present time for an upkeep, whose actions must not run under the lock of a transaction. */
-    Instant beginUpkeep() {
-        if (isInTransaction) {
-            throw new IllegalStateException("call upkeep of '" + name() + "' outside of update(tx -> ...)");
+    /** Returns the bytes of a value if its summary is known to be short and within all limits, and otherwise null. */
+    byte @Nullable [] encodeIfShort(String key, Object value) {
+        Admission admission = object.admission();
+        Limits limits = admission.codec().limits();
+        int room = Math.min(limits.maxMessageBytes() / 4, Math.min(limits.maxValueBytes(), limits.maxItems()));
+        if (limits.maxDepth() <= LISTS_AROUND_A_VALUE || room < 4 * SHORT_VALUE || !admission.checkKey(key)) {
+            return null;
         }
-        return now();
+        Codecs known = codecs;
+        if (known == null || !known.whole.equals(admission.codec())) {
+            Limits inner = limits.withMaxDepth(limits.maxDepth() - LISTS_AROUND_A_VALUE);
+            known = new Codecs(admission.codec(), admission.codec().with(inner));
+            codecs = known;
+        }
+        try {
+            byte[] bytes = known.inSummary.encode(WireFormat.value(), value);
+            return bytes.length <= SHORT_VALUE ? bytes : null;
+        } catch (LimitExceededException | IllegalArgumentException refusal) { // the usual check names the real limit
+            return null;
+        }
     }
 
-    <R> R read(Function<Rows, R> query) {
-        return object.read(map -> query.apply(new Rows(map)));
+    /**
+     * Returns a stored payload in the place of that of an event, if this replica cannot tell them apart. The stored one
+     * may be of a later version of its class, with components that the event's lacks.
+     */
+    Payload preferStored(Payload event, @Nullable Payload stored) {
+        boolean isTie =
+                stored != null && stored.hash() != event.hash() && stored.time().equals(event.time());
+        return stored != null && isTie && object.admission().codec().readsAlike(stored.value(), event.value())
+                ? stored
+                : event;
     }
 
-    <S extends Summary<S>> Optional<S> find(String key, Layout<S> layout) {
-        Objects.requireNonNull(key, "key");
-        return read(rows -> Optional.ofNullable(rows.get(key, layout)));
+    // --- reading
+
+    /** Returns the summary of a key, without the replica's lock. */
+    <S extends Summary<S>> @Nullable S find(String key, Layout<S> layout) {
+        return summary(values(key), layout);
     }
 
+    /** Returns the concurrent values of a key, without the replica's lock. */
+    DotFun<List<?>> values(String key) {
+        return object.lookUp(VALUES, Objects.requireNonNull(key, "key"));
+    }
+
+    /** Joins the concurrent values of a key, which must all have a layout. */
+    <S extends Summary<S>> @Nullable S summary(DotFun<List<?>> values, Layout<S> layout) {
+        for (int index = 0; index < values.size(); index++) {
+            if (!layout.matches(values.value(index))) {
+                throw new IncompatibleTypeException("'" + name()
+                        + "' was written by another class of org.crdt4j.events: give each one a name of its own");
+            }
+        }
+        return layout.read(values);
+    }
+
+    private static DotFun<List<?>> valuesIn(ObservedRemoveMap<String, ?, DotFun<List<?>>, ?> map, Object key) {
+        DotFun<List<?>> values = map.storeAt(key);
+        return values == null ? DotFun.empty() : values;
+    }
+
+    TableVersion version() {
+        return object.read(map -> new TableVersion(map.frozenStore()));
+    }
+
+    /** Returns the index that begins with a constant. It takes time for the changes since its last use, outside of the lock. */
     <I extends Index<I>> I index(I empty) {
-        return read(rows -> rows.index(empty));
+        return indexed(empty).index();
+    }
+
+    <I extends Index<I>> Indexed<I> indexed(I empty) {
+        Indexed<I> indexed;
+        do {
+            indexed = object.read(map -> new Rows(map).request(empty)).answer();
+        } while (indexed == null);
+        return indexed;
+    }
+
+    private record Request<I extends Index<I>>(IndexCache<I> cache, TableVersion version, long ticket) {
+        @Nullable
+        Indexed<I> answer() {
+            return cache.of(version, ticket);
+        }
+    }
+
+    /** Returns whether the table is empty, and has had content. */
+    boolean isDeleted() {
+        return object.read(map -> map.isStoreEmpty() && map.wasEmptied());
+    }
+
+    // --- writing
+
+    /** Refuses a call that acts or decides for good, and so must not run under the lock of a transaction. */
+    void checkOutsideTransaction(String method) {
+        if (isInTransaction) {
+            throw new IllegalStateException("call " + method + " of '" + name() + "' outside of update(tx -> ...)");
+        }
     }
 
     /** Makes changes as one event. */
-    <R> R update(Function<Rows, R> changes) {
+    <R extends @Nullable Object> R update(Function<Rows, R> changes) {
         List<R> result = new ArrayList<>(1);
         object.update(map -> result.add(changes.apply(new Rows(map))));
         return result.get(0);
+    }
+
+    /** Like {@link #update}, for at most one {@link Rows#put}, of a summary that is {@linkplain #encodeIfShort known to be short}. */
+    Arrival updateShort(Function<Rows, Arrival> change) {
+        Arrival[] result = new Arrival[1];
+        object.apply(
+                map -> {
+                    Rows rows = new Rows(map);
+                    result[0] = change.apply(rows);
+                    return rows.lastPut == null ? TYPE.bottom() : rows.lastPut;
+                },
+                true);
+        return result[0];
     }
 
     /** Changes the keys that still have a summary, in batches. A summary may have changed since its key was chosen. */
@@ -114,6 +236,46 @@ final class EventTable {
         }
     }
 
+    void delete() {
+        object.delete();
+    }
+
+    // --- what stays in this process
+
+    LocalState local() {
+        return (LocalState) object.attachments().get(name(), LocalState::new);
+    }
+
+    @Nullable
+    LocalState localIfAny() {
+        return (LocalState) object.attachments().find(name());
+    }
+
+    /** Counts an answer that is a refusal, and returns it. */
+    Arrival counted(Arrival arrival) {
+        if (arrival == Arrival.TOO_LATE) {
+            local().tooLate.incrementAndGet();
+        } else if (arrival == Arrival.TOO_FAR_AHEAD) {
+            local().tooFarAhead.incrementAndGet();
+        }
+        return arrival;
+    }
+
+    RefusedEvents refused() {
+        LocalState local = localIfAny();
+        return local == null
+                ? new RefusedEvents(0, 0)
+                : new RefusedEvents(local.tooLate.get(), local.tooFarAhead.get());
+    }
+
+    Subscription onChange(Runnable listener) {
+        return object.onChange(change -> listener.run());
+    }
+
+    void afterListeners(Runnable action) {
+        object.afterListeners(action);
+    }
+
     /** Logs one warning for a number of keys, unless there are none. */
     void warn(String what, List<String> keys) {
         if (!keys.isEmpty()) {
@@ -130,25 +292,24 @@ final class EventTable {
     /** The table during one read or update. */
     final class Rows {
         private final ObservedRemoveMap<String, MultiValueRegister<List<?>>, DotFun<List<?>>, ?> map;
+        private @Nullable Causal<DotMap<String, KeyStore<DotFun<List<?>>>>> lastPut;
 
         private Rows(ObservedRemoveMap<String, MultiValueRegister<List<?>>, DotFun<List<?>>, ?> map) {
             this.map = map;
         }
 
         <S extends Summary<S>> @Nullable S get(String key, Layout<S> layout) {
-            Set<List<?>> values =
-                    map.<Set<List<?>>>read(key, MultiValueRegister::value).orElse(Set.of());
-            for (List<?> stored : values) {
-                if (!layout.matches(stored)) {
-                    throw new IncompatibleTypeException("'" + name()
-                            + "' was written by another class of org.crdt4j.events: give each one a name of its own");
-                }
-            }
-            return layout.read(values);
+            return summary(values(key), layout);
         }
 
+        /** Returns the concurrent values of a key. */
+        DotFun<List<?>> values(String key) {
+            return valuesIn(map, key);
+        }
+
+        /** Replaces all values of a key. */
         void put(String key, Summary<?> summary) {
-            map.update(key, register -> register.assign(summary.stored()));
+            lastPut = map.update(key, register -> register.assign(summary.stored()));
         }
 
         void remove(String key) {
@@ -156,15 +317,15 @@ final class EventTable {
         }
 
         /**
-         * Applies the rule for lateness, and records a timely event. The clock is read under the replica's lock, so a
-         * peer that has caught up with this replica has all events that were accepted until then.
+         * Records an event if it is timely, and returns its answer. Read the clock for that under the replica's lock, so
+         * that a peer that has caught up with this replica has all events that were accepted until then.
          *
+         * @param known the stored summary
+         * @param arrival the answer to the event if it is not known
          * @param hasEvent whether a stored summary already has the event
          */
         <S extends Summary<S>> Arrival accept(
-                String key, Layout<S> layout, S event, Instant time, Predicate<S> hasEvent) {
-            Arrival arrival = lateness.of(Objects.requireNonNull(time, "time"), now());
-            S known = get(key, layout);
+                String key, @Nullable S known, S event, Arrival arrival, Predicate<S> hasEvent) {
             if (arrival == Arrival.NEW) {
                 S joined = known == null ? event : known.join(event);
                 if (!joined.equals(known)) {
@@ -174,27 +335,19 @@ final class EventTable {
             return known != null && hasEvent.test(known) ? Arrival.REPEATED : arrival;
         }
 
-        /** Returns the index that begins with a constant. It takes time for the changes since its last use. */
+        /** Returns an index under the lock. Call {@link EventTable#index} just before the update, so that few changes are left. */
         <I extends Index<I>> I index(I empty) {
-            DotMap<String, KeyStore<DotFun<List<?>>>> present = map.frozenStore();
-            Supplier<I> whole = () -> empty.with(changes(DotMap.empty(), present));
-            return present.derived(empty, unused -> whole.get(), (known, other) -> {
-                List<Index.Change> changes = changes(other, present);
-                return known.canApply(changes) ? known.with(changes) : whole.get();
-            });
+            Indexed<I> indexed;
+            do {
+                indexed = request(empty).answer();
+            } while (indexed == null);
+            return indexed.index();
         }
-    }
 
-    private static List<Index.Change> changes(
-            DotMap<String, KeyStore<DotFun<List<?>>>> from, DotMap<String, KeyStore<DotFun<List<?>>>> to) {
-        List<Index.Change> changes = new ArrayList<>();
-        from.forEachDifference(
-                to,
-                (key, before, after) -> changes.add(new Index.Change(
-                        key,
-                        before == null ? List.of() : before.child().values(),
-                        after == null ? List.of() : after.child().values())));
-        changes.sort(Comparator.comparing(change -> change.after().isEmpty()));
-        return changes;
+        private <I extends Index<I>> Request<I> request(I empty) {
+            TableVersion version = new TableVersion(map.frozenStore());
+            IndexCache<I> cache = version.cache(empty);
+            return new Request<>(cache, version, cache.ticket());
+        }
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.events;
 
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import org.crdt4j.internal.SortedTree;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.Subscription;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Posts with IDs, edits and deletions, in the order of their times, and of their IDs if the times are equal. Thread-safe.
@@ -27,6 +28,8 @@ import org.crdt4j.replica.ReplicaObjects;
  * @param <V> the content of a post; it must be immutable, and of a class that the codec knows
  */
 public final class Feed<V> {
+
+    private static final String NO_CURSOR = "the text is no cursor of a feed: pass the cursor() of a post";
 
     private final EventTable table;
     private final Duration keep;
@@ -43,7 +46,7 @@ public final class Feed<V> {
 
         /** {@return the place of this post, as a text that stays valid when the post is deleted} It contains the ID. */
         public String cursor() {
-            return time.getEpochSecond() + "." + time.getNano() + "." + id;
+            return new TimedKey(time, id).cursor();
         }
     }
 
@@ -79,42 +82,93 @@ public final class Feed<V> {
     }
 
     private Arrival add(String id, String parent, V value, Instant time) {
-        return accept(
-                id,
-                new PostSummary(time, parent, table.payload(value, time), false, false),
-                known -> known.parent() != null);
+        Payload payload = table.payload(value, time);
+        return accept(id, (rows, known, now) -> {
+            boolean isPosted = known != null && known.parent() != null;
+            boolean isReleased = !isPosted && !parent.isEmpty() && endsWait(rows.get(parent, PostSummary.LAYOUT), now);
+            Payload content = table.preferStored(payload, known == null ? null : known.content());
+            return rows.accept(
+                    id,
+                    known,
+                    new PostSummary(time, parent, content, false, isReleased),
+                    table.lateness.of(time, now),
+                    stored -> isPosted || stored.content() == null);
+        });
+    }
+
+    /* A reply must not begin to wait when a replica that does not know it yet drops its parent. */
+    private boolean endsWait(@Nullable PostSummary parent, Instant now) {
+        if (parent == null || parent.content() == null) {
+            return parent != null;
+        }
+        return parent.parent() != null
+                && (parent.awaited() == null || parent.time().isBefore(now.minus(keep)));
     }
 
     /** Records new content for a post. The time is that of the edit. */
     public Arrival edit(String id, V value, Instant time) {
-        PostSummary event = new PostSummary(time, null, table.payload(value, time), true, false);
-        return accept(
-                id, event, known -> known.content() == null || known.join(event).equals(known));
+        Payload payload = table.payload(value, time);
+        return accept(id, (rows, known, now) -> {
+            Payload content = table.preferStored(payload, known == null ? null : known.content());
+            PostSummary event = new PostSummary(time, null, content, true, false);
+            return rows.accept(
+                    id,
+                    known,
+                    event,
+                    table.lateness.of(time, now),
+                    stored -> stored.content() == null || stored.join(event).equals(stored));
+        });
     }
 
-    /** Deletes a post and its content. Its replies stay. The time is that of the deletion. */
+    /**
+     * Deletes a post and its content. Its replies stay. The time is that of the deletion, which is not too late while the
+     * post could be shown. If another replica has got the post or an edit meanwhile, the next upkeep erases that content.
+     */
     public Arrival delete(String id, Instant time) {
-        return accept(id, new PostSummary(time, null, null, false, false), known -> known.content() == null);
+        PostSummary event = new PostSummary(Objects.requireNonNull(time, "time"), null, null, false, false);
+        return accept(id, (rows, known, now) -> {
+            erase(rows, id, known);
+            Arrival arrival = table.lateness.ofEnding(time, now, keep);
+            boolean hasPost = known != null && known.parent() != null && known.content() != null;
+            return rows.accept(
+                    id,
+                    known,
+                    event,
+                    hasPost && arrival == Arrival.TOO_LATE ? Arrival.NEW : arrival,
+                    stored -> stored.content() == null);
+        });
     }
 
-    private Arrival accept(String id, PostSummary event, Predicate<PostSummary> hasEvent) {
+    private static void erase(EventTable.Rows rows, String id, @Nullable PostSummary post) {
+        if (post != null && PostSummary.isUnerased(rows.values(id))) {
+            rows.put(id, post);
+        }
+    }
+
+    private interface Event {
+        Arrival accept(EventTable.Rows rows, @Nullable PostSummary known, Instant now);
+    }
+
+    private Arrival accept(String id, Event event) {
         Keys.checked(id, "id");
-        return table.update(rows -> rows.accept(id, PostSummary.LAYOUT, event, event.time(), hasEvent));
+        return table.counted(
+                table.update(rows -> event.accept(rows, rows.get(id, PostSummary.LAYOUT), table.clock.now())));
     }
 
     /** {@return a post, if the pages show it} */
     public Optional<Post<V>> get(String id) {
         Objects.requireNonNull(id, "id");
-        Instant oldest = table.now().minus(keep);
-        return table.index(FeedIndex.EMPTY)
-                .shown(id)
-                .filter(post -> !post.time().isBefore(oldest))
-                .map(post -> postOf(id, post));
+        PostSummary post = table.index(FeedIndex.EMPTY).shown(id);
+        return post == null || post.time().isBefore(oldest()) ? Optional.empty() : Optional.of(postOf(id, post));
+    }
+
+    private Instant oldest() {
+        return table.clock.now().minus(keep);
     }
 
     /** {@return up to {@code size} posts, the newest first} */
     public List<Post<V>> newest(int size) {
-        return pageBefore(new TimedKey(Instant.MAX, ""), size);
+        return pageBefore(TimedKey.firstAt(Instant.MAX), size);
     }
 
     /**
@@ -124,16 +178,14 @@ public final class Feed<V> {
      * @throws IllegalArgumentException if the text is no cursor
      */
     public List<Post<V>> before(String cursor, int size) {
-        return pageBefore(parse(cursor), size);
+        return pageBefore(TimedKey.parse(cursor, NO_CURSOR), size);
     }
 
     private List<Post<V>> pageBefore(TimedKey place, int size) {
-        if (size < 1) {
-            throw new IllegalArgumentException("a page has at least one post: " + size);
-        }
+        Keys.pageSize(size, "post");
         SortedTree<TimedKey, PostSummary> shown = table.index(FeedIndex.EMPTY).shown();
         int end = shown.rank(place);
-        int start = Math.max(end - size, shown.rank(new TimedKey(table.now().minus(keep), "")));
+        int start = Math.max(end - size, shown.rank(TimedKey.firstAt(oldest())));
         List<Post<V>> page = new ArrayList<>();
         for (Map.Entry<TimedKey, PostSummary> entry : shown.fromRank(start)) {
             if (start + page.size() >= end) {
@@ -145,17 +197,47 @@ public final class Feed<V> {
         return Collections.unmodifiableList(page);
     }
 
-    private static TimedKey parse(String cursor) {
-        String refusal = "the text is no cursor of a feed: pass the cursor() of a post";
-        String[] parts = cursor.split("\\.", 3);
-        if (parts.length < 3) {
-            throw new IllegalArgumentException(refusal);
+    /**
+     * Returns up to {@code size} posts that are newer than a cursor, the oldest first. A shorter page is the last for now.
+     * A late post may appear before the cursor; {@link #onChange} tells of those too.
+     *
+     * @param cursor the {@link Post#cursor} of the newest post that the reader has, or an empty text to begin with the oldest
+     * @throws IllegalArgumentException if the text is no cursor
+     */
+    public List<Post<V>> after(String cursor, int size) {
+        Keys.pageSize(size, "post");
+        TimedKey start = TimedKey.startAfter(cursor, oldest(), NO_CURSOR);
+        List<Post<V>> page = new ArrayList<>();
+        for (Map.Entry<TimedKey, PostSummary> entry :
+                table.index(FeedIndex.EMPTY).shown().from(start)) {
+            if (page.size() == size) {
+                break;
+            }
+            page.add(postOf(entry.getKey().key(), entry.getValue()));
         }
-        try {
-            return new TimedKey(Instant.ofEpochSecond(Long.parseLong(parts[0]), Integer.parseInt(parts[1])), parts[2]);
-        } catch (NumberFormatException | DateTimeException | ArithmeticException malformed) {
-            throw new IllegalArgumentException(refusal, malformed);
-        }
+        return Collections.unmodifiableList(page);
+    }
+
+    /**
+     * Returns up to {@code size} of the shown replies to a post, the oldest first, without their own replies. The post
+     * may be deleted or gone. A shorter page is the last for now.
+     *
+     * @param cursor the {@link Post#cursor} of the last reply of the previous page, or an empty text for the first page
+     * @throws IllegalArgumentException if the text is no cursor
+     */
+    public List<Post<V>> replies(String id, String cursor, int size) {
+        Objects.requireNonNull(id, "id");
+        Keys.pageSize(size, "post");
+        TimedKey start = TimedKey.startAfter(cursor, oldest(), NO_CURSOR);
+        FeedIndex index = table.index(FeedIndex.EMPTY);
+        List<Post<V>> page = new ArrayList<>();
+        index.visitReplies(id, start, (reply, post) -> {
+            if (index.shown(reply) != null) {
+                page.add(postOf(reply, post));
+            }
+            return page.size() < size;
+        });
+        return Collections.unmodifiableList(page);
     }
 
     @SuppressWarnings("unchecked") // as in a map, the caller chooses the class of the values
@@ -169,24 +251,83 @@ public final class Feed<V> {
                 post.isEdited() ? Optional.of(content.time()) : Optional.empty());
     }
 
-    /** Shows the replies that have waited long enough, and frees the memory of old posts. Call it periodically. */
+    /**
+     * Calls a listener when a post appears, is edited or disappears, also after a change from a peer. A reply appears when
+     * it stops waiting. The listener hears of a post that has become too old at the next {@link #upkeep} in this process.
+     *
+     * @throws IllegalStateException inside a transaction
+     */
+    public Subscription onChange(Consumer<? super ViewChange<Post<V>>> listener) {
+        return Watch.start(table, new Posts(), listener);
+    }
+
+    /** {@return the numbers of the events that were refused here} */
+    public RefusedEvents refused() {
+        return table.refused();
+    }
+
+    /** Removes all posts that this replica has seen. A concurrent event stays, and a repeated one counts as new. */
+    public void delete() {
+        table.delete();
+    }
+
+    /**
+     * Shows the replies that have waited long enough, erases what is left of deleted posts, and frees the memory of old
+     * posts. Call it periodically.
+     */
     public void upkeep() {
-        Instant now = table.beginUpkeep();
-        Instant limit = table.lateness.closedBefore(now).minus(keep);
+        table.checkOutsideTransaction("upkeep");
+        Watch.ageAll(table);
+        Instant limit = table.lateness.closedBefore(table.clock.confirmed()).minus(keep);
         FeedIndex index = table.index(FeedIndex.EMPTY);
         List<String> old = index.allBefore(limit);
-        List<String> released = new ArrayList<>(index.waitingBefore(now.minus(replyWait)));
+        List<String> released = index.waitingBefore(table.clock.unlessWrong().minus(replyWait));
         /* A reply must not begin to wait again when its parent is dropped. */
-        old.forEach(id -> index.repliesTo(id).forEach((reply, post) -> released.add(reply)));
+        old.forEach(id -> index.dependentsOf(id).forEach(reply -> released.add(reply.getKey())));
         table.updateEach(released, PostSummary.LAYOUT, (rows, id, post) -> {
             if (post.awaited() != null && !post.time().isBefore(limit)) {
                 rows.put(id, post.released());
             }
         });
+        table.updateEach(index.unerased(), PostSummary.LAYOUT, Feed::erase);
         table.updateEach(old, PostSummary.LAYOUT, (rows, id, post) -> {
             if (post.time().isBefore(limit)) {
                 rows.remove(id);
             }
         });
+    }
+
+    private final class Posts implements Watch.View<FeedIndex, Post<V>> {
+        @Override
+        public FeedIndex present() {
+            return table.index(FeedIndex.EMPTY);
+        }
+
+        @Override
+        public void forEachChange(FeedIndex before, FeedIndex after, Consumer<String> keys) {
+            before.shown().forEachDifference(after.shown(), (place, was, is) -> keys.accept(place.key()));
+        }
+
+        @Override
+        public @Nullable Post<V> get(FeedIndex index, String id, Instant now) {
+            PostSummary post = index.shown(id);
+            return post == null ? null : postOf(id, post);
+        }
+
+        @Override
+        public boolean isTooOld(Post<V> shown, Instant now) {
+            return shown.time().isBefore(now.minus(keep));
+        }
+
+        @Override
+        public void forEachAged(FeedIndex index, Instant earlier, Instant later, Consumer<String> keys) {
+            Instant until = later.minus(keep);
+            for (Map.Entry<TimedKey, PostSummary> entry : index.shown().from(TimedKey.firstAt(earlier.minus(keep)))) {
+                if (!entry.getKey().time().isBefore(until)) {
+                    break;
+                }
+                keys.accept(entry.getKey().key());
+            }
+        }
     }
 }

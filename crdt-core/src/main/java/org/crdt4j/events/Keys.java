@@ -3,7 +3,7 @@ package org.crdt4j.events;
 
 import java.util.Objects;
 
-/** Checks the IDs of the application, and makes keys of them. */
+/** Checks the IDs and sizes of the application, and makes keys of IDs. */
 final class Keys {
 
     private Keys() {}
@@ -13,6 +13,13 @@ final class Keys {
             throw new IllegalArgumentException(name + " must not be empty");
         }
         return id;
+    }
+
+    static int pageSize(int size, String element) {
+        if (size < 1) {
+            throw new IllegalArgumentException("a page has at least one " + element + ": " + size);
+        }
+        return size;
     }
 
     /** Returns an ID as a part of a key whose parts are separated by slashes. */

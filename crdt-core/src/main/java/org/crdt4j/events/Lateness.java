@@ -39,9 +39,21 @@ public record Lateness(Duration late, Duration ahead) {
         return time.isAfter(now.plus(ahead)) ? Arrival.TOO_FAR_AHEAD : Arrival.NEW;
     }
 
+    /** Like {@link #of}, for an event that answers or ends something. It is not too late while that may be there. */
+    Arrival ofEnding(Instant time, Instant now, Duration kept) {
+        Arrival arrival = of(time, now);
+        return arrival == Arrival.TOO_LATE && !time.isBefore(now.minus(kept)) ? Arrival.NEW : arrival;
+    }
+
     /** Returns the time before which no replica accepts events any more, even if its clock is behind. */
     Instant closedBefore(Instant now) {
         return now.minus(late).minus(ahead);
+    }
+
+    /** Like {@link #closedBefore(Instant)}, for a replica that has the events that the others had at a time. */
+    Instant closedBefore(Instant now, Instant completeAsOf) {
+        Objects.requireNonNull(completeAsOf, "completeAsOf");
+        return closedBefore(completeAsOf.isAfter(now) ? now : Summary.later(completeAsOf, Instant.EPOCH));
     }
 
     static Duration checked(Duration duration, String name) {

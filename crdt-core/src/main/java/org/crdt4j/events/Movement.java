@@ -14,16 +14,18 @@ record Movement(Instant time, Kind kind, String key, Booking booking, boolean is
     /** The kinds, in the order in which they take effect at equal times. */
     enum Kind {
         DELIVERY,
+        ADJUSTMENT,
         CANCELLATION,
         ORDER
     }
 
-    /** Returns the delivery or order itself. */
+    /** Returns the delivery, adjustment or order itself. */
     static Movement of(String key, Booking booking, boolean isApplied) {
-        return new Movement(booking.time(), booking.units() > 0 ? Kind.DELIVERY : Kind.ORDER, key, booking, isApplied);
+        Kind kind = booking.isAdjustment() ? Kind.ADJUSTMENT : booking.units() > 0 ? Kind.DELIVERY : Kind.ORDER;
+        return new Movement(booking.time(), kind, key, booking, isApplied);
     }
 
-    /** Returns the delivery or order, and its cancellation if it has one. */
+    /** Returns that, and its cancellation if it has one. */
     static List<Movement> allOf(String key, Booking booking, boolean isApplied) {
         Movement first = of(key, booking, isApplied);
         return booking.isCancelled()

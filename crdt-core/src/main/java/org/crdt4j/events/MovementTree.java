@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.events;
 
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -83,11 +84,42 @@ final class MovementTree {
     }
 
     static @Nullable Movement find(@Nullable MovementTree tree, Movement place) {
+        MovementTree found = subtreeAt(tree, place);
+        return found == null ? null : found.movement;
+    }
+
+    private static @Nullable MovementTree subtreeAt(@Nullable MovementTree tree, Movement place) {
         if (tree == null) {
             return null;
         }
         int order = place.comparePlace(tree.movement);
-        return order == 0 ? tree.movement : find(order < 0 ? tree.left : tree.right, place);
+        return order == 0 ? tree : subtreeAt(order < 0 ? tree.left : tree.right, place);
+    }
+
+    /** Passes on the movements that another version of a tree lacks or has decided otherwise. It skips the subtrees that they share. */
+    @SuppressWarnings("ReferenceEquality") // shared subtrees are the same objects
+    static void forEachNew(@Nullable MovementTree tree, @Nullable MovementTree other, Consumer<Movement> action) {
+        MovementTree theirs = tree == null ? null : subtreeAt(other, tree.movement);
+        if (tree == null || tree == theirs) {
+            return;
+        }
+        forEachNew(tree.left, other, action);
+        if (theirs == null || theirs.movement.isApplied() != tree.movement.isApplied()) {
+            action.accept(tree.movement);
+        }
+        forEachNew(tree.right, other, action);
+    }
+
+    /** Returns the earliest movement, or the earliest unserved order; null if there is none. */
+    static @Nullable Movement first(@Nullable MovementTree tree, boolean onlyUnserved) {
+        if (tree == null || (onlyUnserved && !tree.hasUnserved)) {
+            return null;
+        }
+        Movement earlier = first(tree.left, onlyUnserved);
+        if (earlier != null) {
+            return earlier;
+        }
+        return !onlyUnserved || isUnserved(tree.movement) ? tree.movement : first(tree.right, onlyUnserved);
     }
 
     Movement first() {

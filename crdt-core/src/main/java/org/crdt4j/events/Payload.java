@@ -31,6 +31,11 @@ record Payload(Instant time, long hash, Object value) {
                 : null;
     }
 
+    /** Returns only the value of a stored payload. */
+    static @Nullable Object valueOf(@Nullable Object stored) {
+        return stored instanceof List<?> list ? list.get(2) : null;
+    }
+
     static @Nullable List<?> stored(@Nullable Payload payload) {
         return payload == null ? null : List.of(payload.time, payload.hash, payload.value);
     }

@@ -3,6 +3,7 @@ package org.crdt4j.events;
 
 import java.time.Instant;
 import java.util.List;
+import org.crdt4j.causality.DotFun;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,23 @@ record PostSummary(
     /** Returns the post that has to be there before this one is shown, or null if there is none. */
     @Nullable
     String awaited() {
-        return parent == null || parent.isEmpty() || isReleased || content == null ? null : parent;
+        return isReleased ? null : repliesTo();
+    }
+
+    /** Returns the parent of a reply that is not deleted, and otherwise null. */
+    @Nullable
+    String repliesTo() {
+        return parent == null || parent.isEmpty() || content == null ? null : parent;
+    }
+
+    /** Returns whether one of the concurrent values of a post is a deletion, and another has content. */
+    static boolean isUnerased(DotFun<List<?>> values) {
+        int withContent = 0;
+        for (int index = 0; index < values.size(); index++) {
+            withContent +=
+                    LAYOUT.matches(values.value(index)) && values.value(index).get(3) != null ? 1 : 0;
+        }
+        return withContent > 0 && withContent < values.size();
     }
 
     PostSummary released() {

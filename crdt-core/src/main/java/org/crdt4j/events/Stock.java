@@ -3,32 +3,44 @@ package org.crdt4j.events;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.Subscription;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stock of articles that takes orders without asking other replicas, and names the oversold ones later. Thread-safe.
  *
- * <p>Events take effect in the order of their times. At equal times deliveries come first, then cancellations, and then
- * orders by their IDs. An order is served if all its units are there at its time. Otherwise it is oversold and takes
+ * <p>Events take effect in the order of their times. At equal times deliveries come first, then adjustments, then
+ * cancellations, and then orders by their IDs. An order is served if all its units are there at its time. Otherwise it is oversold and takes
  * nothing. A late event can change these decisions until {@link #upkeep} has settled them.
  *
- * <p>An ID has to be unique among the orders or the deliveries of one article, so the lines of an order can share it.
- * If it comes with two times, the earlier event counts. An event takes logarithmic time for each decision that it
+ * <p>An ID has to be unique among the orders, the deliveries or the adjustments of one article. So the lines of an
+ * order can share it if their articles differ, and an order that is changed or taken up again needs a new one. If an
+ * ID comes with two times, the earlier event counts. An event takes logarithmic time for each decision that it
  * changes. Each article keeps one small balance permanently.
  */
 public final class Stock {
 
+    private static final String NO_CURSOR = "the text is no cursor of a stock: pass the cursor() of an order";
+
     private final EventTable table;
     private final Duration keep;
-    private final ActionRunner<Booking, Order> actions;
+    private final @Nullable Action<? super Order> shipments;
 
     /**
      * The provisional answer to an order.
      *
-     * @param isServed whether the order gets its units, as far as this replica knows; false if it was not recorded
+     * @param isServed whether the order gets its units, as far as this replica knows; false if it was not recorded, or
+     *     if the order with its ID is cancelled or has other units
      */
     public record Answer(Arrival arrival, boolean isServed) {}
 
@@ -37,21 +49,39 @@ public final class Stock {
      *
      * @param isServed whether it got its units at its time, even if it was cancelled later
      */
-    public record Order(String article, String id, int units, Instant time, boolean isServed, boolean isCancelled) {}
+    public record Order(String article, String id, int units, Instant time, boolean isServed, boolean isCancelled) {
 
-    private Stock(EventTable table, Duration keep) {
+        /** {@return the place of this order among the {@linkplain Stock#unsettled unsettled} ones, as a text} It contains the ID. */
+        public String cursor() {
+            return new TimedKey(time, Booking.key(article, id, Booking.ORDER)).cursor();
+        }
+    }
+
+    private Stock(EventTable table, Duration keep, @Nullable Action<? super Order> shipments) {
         this.table = table;
         this.keep = Lateness.checked(keep, "keep");
-        this.actions = new ActionRunner<>(table, Booking.LAYOUT, Stock::dueOf);
+        this.shipments = shipments;
     }
 
     /**
      * Returns the stock with a name in a replica, a space, Kafka's objects or a transaction.
      *
-     * @param keep for how long after its time an order can be read and cancelled
+     * @param keep for how long after its time an order can be read and cancelled; choose more than your return period
      */
     public static Stock of(ReplicaObjects objects, String name, Lateness lateness, Duration keep) {
-        return new Stock(new EventTable(objects, name, lateness), keep);
+        return new Stock(new EventTable(objects, name, lateness), keep, null);
+    }
+
+    /**
+     * Returns the same stock, whose upkeep also runs an action for each order that is settled as served, unless it is
+     * cancelled by then. <b>It also runs for the served orders that are still kept from before its first use.</b>
+     *
+     * <p>Use it for the upkeep at every replica, once none of them runs release 0.8.0.
+     *
+     * @param ship gets each such order, with the key {@code name/article/id/served}
+     */
+    public Stock withShipments(Action<? super Order> ship) {
+        return new Stock(table, keep, Objects.requireNonNull(ship, "ship"));
     }
 
     /**
@@ -60,9 +90,23 @@ public final class Stock {
      * @throws IllegalArgumentException if the units are not positive
      */
     public Arrival deliver(String article, String id, int units, Instant time) {
-        String key = Booking.key(article, id, false);
-        Booking event = new Booking(time, positive(units), 0, null, Booking.OPEN);
-        return table.update(rows -> accept(rows, key, event, known -> true));
+        String key = Booking.key(article, id, Booking.DELIVERY);
+        Booking event = new Booking(time, positive(units), 0, null, Booking.OPEN, false);
+        return table.counted(table.update(rows -> accept(rows, key, event, known -> true)));
+    }
+
+    /**
+     * Records a correction, such as a loss or the difference that a stock count has found. It applies whatever the stock
+     * is, and earlier orders stay served. So {@link #available} is negative while units are owed.
+     *
+     * <p><b>Call it only once no replica runs release 0.8.0</b>, which would leave it out of the balance.
+     *
+     * @param units what is added to the stock: negative for a loss, and 0 for a count that was right
+     */
+    public Arrival adjust(String article, String id, int units, Instant time) {
+        String key = Booking.key(article, id, Booking.ADJUSTMENT);
+        Booking event = new Booking(time, units, 0, null, Booking.OPEN, true);
+        return table.counted(table.update(rows -> accept(rows, key, event, known -> true)));
     }
 
     /**
@@ -71,12 +115,11 @@ public final class Stock {
      * @throws IllegalArgumentException if the units are not positive
      */
     public Answer order(String article, String id, int units, Instant time) {
-        String key = Booking.key(article, id, true);
-        Booking event = new Booking(time, -positive(units), keep.toMillis(), null, Booking.OPEN);
-        return table.update(rows -> {
-            Arrival arrival = accept(rows, key, event, known -> known.units() != 0);
-            return new Answer(arrival, find(rows, key).filter(Order::isServed).isPresent());
-        });
+        String key = Booking.key(article, id, Booking.ORDER);
+        Booking event = new Booking(time, -positive(units), keep.toMillis(), null, Booking.OPEN, false);
+        Arrival arrival = table.counted(table.update(rows -> accept(rows, key, event, known -> known.units() != 0)));
+        Order order = arrival == Arrival.NEW || arrival == Arrival.REPEATED ? find(key) : null;
+        return new Answer(arrival, order != null && order.isServed() && !order.isCancelled() && order.units() == units);
     }
 
     /**
@@ -87,14 +130,14 @@ public final class Stock {
      * Arrival#TOO_LATE}, or, if the order is already forgotten, a later upkeep logs it.
      */
     public Arrival cancel(String article, String id, Instant time) {
-        String key = Booking.key(article, id, true);
-        Booking event = new Booking(Objects.requireNonNull(time, "time"), 0, 0, time, Booking.OPEN);
-        return table.update(rows -> {
+        String key = Booking.key(article, id, Booking.ORDER);
+        Booking event = new Booking(Objects.requireNonNull(time, "time"), 0, 0, time, Booking.OPEN, false);
+        return table.counted(table.update(rows -> {
             Arrival arrival = accept(rows, key, event, known -> known.cancelled() != null);
             Booking order = rows.get(key, Booking.LAYOUT);
             boolean hasNoEffect = order != null && order.units() != 0 && !order.isCancelled();
             return hasNoEffect && arrival != Arrival.TOO_FAR_AHEAD ? Arrival.TOO_LATE : arrival;
-        });
+        }));
     }
 
     private static int positive(int units) {
@@ -105,11 +148,13 @@ public final class Stock {
     }
 
     /* A balance can cover a timely event after the lateness was raised. */
-    private static Arrival accept(EventTable.Rows rows, String key, Booking event, Predicate<Booking> hasEvent) {
+    private Arrival accept(EventTable.Rows rows, String key, Booking event, Predicate<Booking> hasEvent) {
         Objects.requireNonNull(event.time(), "time");
-        return Balance.orNone(rows.get(Booking.balanceKey(key), Balance.LAYOUT)).covers(event.time())
-                ? Arrival.TOO_LATE
-                : rows.accept(key, Booking.LAYOUT, event, event.time(), hasEvent);
+        if (Balance.orNone(rows.get(Booking.balanceKey(key), Balance.LAYOUT)).covers(event.time())) {
+            return Arrival.TOO_LATE;
+        }
+        Arrival arrival = table.lateness.of(event.time(), table.clock.now());
+        return rows.accept(key, rows.get(key, Booking.LAYOUT), event, arrival, hasEvent);
     }
 
     /** {@return the units of an article that are left after all events that this replica knows} */
@@ -119,42 +164,124 @@ public final class Stock {
 
     /** {@return an order, or nothing if it has not come or is forgotten} */
     public Optional<Order> get(String article, String id) {
-        String key = Booking.key(article, id, true);
-        return table.read(rows -> find(rows, key));
+        return Optional.ofNullable(find(Booking.key(article, id, Booking.ORDER)));
     }
 
-    private static Optional<Order> find(EventTable.Rows rows, String key) {
-        Booking order = rows.get(key, Booking.LAYOUT);
-        if (order == null || order.units() == 0) {
-            return Optional.empty();
-        }
-        return Optional.of(orderOf(
-                key,
-                order,
-                rows.index(StockIndex.EMPTY).ledger(Booking.balanceKey(key)).isServed(key, order)));
+    private @Nullable Order find(String key) {
+        Indexed<StockIndex> present = table.indexed(StockIndex.EMPTY);
+        return orderOf(present.index(), key, table.summary(present.version().values(key), Booking.LAYOUT));
+    }
+
+    private static @Nullable Order orderOf(StockIndex index, String key, @Nullable Booking order) {
+        return order == null || !order.isOrder()
+                ? null
+                : orderOf(key, order, index.ledger(Booking.balanceKey(key)).isServed(key, order));
     }
 
     private static Order orderOf(String key, Booking order, boolean isServed) {
-        return new Order(
-                Keys.unescaped(Booking.balanceKey(key)),
-                Booking.id(key),
-                -order.units(),
-                order.time(),
-                isServed,
-                order.isCancelled());
+        return new Order(articleOf(key), Booking.id(key), -order.units(), order.time(), isServed, order.isCancelled());
     }
 
-    /** {@return the number of oversold orders that are settled, and whose action has not succeeded yet} */
+    private static String articleOf(String key) {
+        return Keys.unescaped(Booking.balanceKey(key));
+    }
+
+    /**
+     * Returns up to {@code size} of the articles that have had stock or have an unsettled order. They are sorted by name,
+     * except that a slash sorts like a percent sign. A shorter page is the last.
+     *
+     * @param after the last article of the previous page, or an empty text for the first page
+     */
+    public List<String> articles(String after, int size) {
+        Keys.pageSize(size, "article");
+        List<String> page = new ArrayList<>();
+        for (Map.Entry<String, ArticleLedger> entry :
+                table.index(StockIndex.EMPTY).ledgers().from(Keys.escaped(after) + '\0')) {
+            if (page.size() == size) {
+                break;
+            }
+            page.add(Keys.unescaped(entry.getKey()));
+        }
+        return Collections.unmodifiableList(page);
+    }
+
+    /**
+     * Returns up to {@code size} of the orders whose decisions can still change, the oldest first. Cancelled ones are left
+     * out. A shorter page is the last.
+     *
+     * @param completeAsOf the time that {@link #upkeep} gets
+     * @param cursor the {@link Order#cursor} of the last order of the previous page, or an empty text for the first page
+     * @throws IllegalArgumentException if the text is no cursor
+     */
+    public List<Order> unsettled(Instant completeAsOf, String cursor, int size) {
+        Keys.pageSize(size, "order");
+        TimedKey start = TimedKey.startAfter(cursor, settledBefore(completeAsOf), NO_CURSOR);
+        StockIndex index = table.index(StockIndex.EMPTY);
+        List<Order> page = new ArrayList<>();
+        for (Map.Entry<TimedKey, Booking> entry : index.undecided().from(start)) {
+            if (page.size() == size) {
+                break;
+            }
+            page.add(Objects.requireNonNull(orderOf(index, entry.getKey().key(), entry.getValue())));
+        }
+        return Collections.unmodifiableList(page);
+    }
+
+    private Instant settledBefore(Instant completeAsOf) {
+        return table.lateness.closedBefore(table.clock.unlessWrong(), completeAsOf);
+    }
+
+    /** {@return the number of settled orders whose action has not succeeded yet: the oversold ones, and the {@linkplain #withShipments shipments}} */
     public int dueActions() {
-        return table.index(StockIndex.EMPTY).due().size();
+        StockIndex index = table.index(StockIndex.EMPTY);
+        return index.due().size()
+                + (shipments == null ? 0 : index.dueShipments().size());
+    }
+
+    /**
+     * Calls a listener when {@link #get} shows something else for an order, also after a change from a peer: it has come,
+     * is cancelled or is forgotten, or another event has changed whether it is served. Settling changes none of these.
+     *
+     * @throws IllegalStateException inside a transaction
+     */
+    public Subscription onChange(Consumer<? super ViewChange<Order>> listener) {
+        return Watch.start(table, new Orders(), listener);
+    }
+
+    /**
+     * Calls a listener with an article and its units when {@link #available} has changed, also after a change from a peer.
+     * It is called like the listeners of a {@link ViewChange}.
+     *
+     * @throws IllegalStateException inside a transaction
+     */
+    public Subscription onAvailable(ObjLongConsumer<String> listener) {
+        Objects.requireNonNull(listener, "listener");
+        return Watch.start(
+                table,
+                new Units(),
+                change -> listener.accept(change.id(), change.after().orElse(0L)));
+    }
+
+    /** {@return the numbers of the events that were refused here} */
+    public RefusedEvents refused() {
+        return table.refused();
+    }
+
+    /**
+     * Removes all balances and events that this replica has seen, also the due actions. A concurrent event stays, and a
+     * repeated one counts as new.
+     */
+    public void delete() {
+        table.delete();
     }
 
     /**
      * Settles the orders that no event can precede any more, acts on the oversold ones, and folds the events that are
-     * older by {@code keep} into balances. Call it periodically at each replica. It visits each article.
+     * older by {@code keep} into balances. Call it periodically at each replica. It visits each article, without the
+     * replica's lock. A node whose clock is far from those of its peers settles nothing.
      *
      * <p>If this replica lacks an event in spite of {@code completeAsOf}, that event still counts when it arrives within
-     * {@code keep}. Further orders can then be oversold, but none that was named is served again.
+     * {@code keep}. Further orders can then be oversold, even shipped ones, but none that was named is served again.
      *
      * @param completeAsOf a time at which all other replicas had nothing that this one lacks now, as from {@code
      *     completeAsOf} of a gossip node. A replica without peers passes the present time. An earlier time does no harm
@@ -164,18 +291,93 @@ public final class Stock {
      */
     public Instant upkeep(Instant completeAsOf, Action<? super Order> action) {
         Objects.requireNonNull(action, "action");
-        Instant now = table.beginUpkeep();
-        Instant settled = table.lateness.closedBefore(
-                completeAsOf.isAfter(now) ? now : Summary.later(completeAsOf, Instant.EPOCH));
-        new Settlement(table, settled, settled.minus(keep)).run();
-        actions.run(table.index(StockIndex.EMPTY).due(), action);
+        table.checkOutsideTransaction("upkeep");
+        Instant settled = settledBefore(completeAsOf);
+        Instant confirmed = table.lateness.closedBefore(table.clock.confirmed());
+        Action<? super Order> ship = shipments;
+        new Settlement(table, settled, (confirmed.isBefore(settled) ? confirmed : settled).minus(keep), ship != null)
+                .run();
+        StockIndex index = table.index(StockIndex.EMPTY);
+        List<ActionRunner.Task<?>> tasks = new ArrayList<>();
+        index.due().forEach((place, order) -> tasks.add(apology(place.key(), action)));
+        if (ship != null) {
+            index.dueShipments().forEach((place, shipment) -> tasks.add(shipment(place.key(), ship)));
+        }
+        ActionRunner.run(table, tasks);
         return settled;
     }
 
-    private static Optional<ActionRunner.Due<Booking, Order>> dueOf(String key, Booking order) {
-        String actionKey = key.substring(0, key.lastIndexOf('/')) + "/oversold";
-        return order.stage() == Booking.OVERSOLD
-                ? Optional.of(new ActionRunner.Due<>(actionKey, orderOf(key, order, false), order.at(Booking.HANDLED)))
-                : Optional.empty();
+    private static ActionRunner.Task<Booking> apology(String row, Action<? super Order> action) {
+        return new ActionRunner.Task<>(row, Booking.sibling(row, "oversold"), Booking.LAYOUT, (rows, order) -> {
+            if (order.stage() != Booking.OVERSOLD) {
+                return null;
+            }
+            return new ActionRunner.Due<>(
+                    key -> action.run(key, orderOf(row, order, false)), order.at(Booking.HANDLED));
+        });
+    }
+
+    /* An order that was cancelled or displaced while its action was due is only marked. */
+    private static ActionRunner.Task<Shipment> shipment(String orderKey, Action<? super Order> action) {
+        String row = Shipment.key(orderKey);
+        return new ActionRunner.Task<>(row, row, Shipment.LAYOUT, (rows, shipment) -> {
+            if (shipment.isDone()) {
+                return null;
+            }
+            Booking booking = rows.get(orderKey, Booking.LAYOUT);
+            boolean isWanted = booking == null || booking.isOpenOrder();
+            Order order = new Order(articleOf(row), Booking.id(row), shipment.units(), shipment.time(), true, false);
+            return new ActionRunner.Due<>(isWanted ? key -> action.run(key, order) : key -> {}, shipment.done());
+        });
+    }
+
+    private final class Orders implements Watch.View<Indexed<StockIndex>, Order> {
+        @Override
+        public Indexed<StockIndex> present() {
+            return table.indexed(StockIndex.EMPTY);
+        }
+
+        @Override
+        public void forEachChange(Indexed<StockIndex> before, Indexed<StockIndex> after, Consumer<String> keys) {
+            before.version().forEachChangedKey(after.version(), keys);
+            before.index().ledgers().forEachDifference(after.index().ledgers(), (article, was, is) -> {
+                if (was != null && is != null) {
+                    MovementTree.forEachNew(was.movements(), is.movements(), movement -> keys.accept(movement.key()));
+                }
+            });
+        }
+
+        @Override
+        public @Nullable Order get(Indexed<StockIndex> present, String key, Instant now) {
+            return orderOf(
+                    present.index(), key, Booking.LAYOUT.read(present.version().values(key)));
+        }
+
+        @Override
+        public String id(String key) {
+            return Booking.id(key);
+        }
+    }
+
+    private final class Units implements Watch.View<StockIndex, Long> {
+        @Override
+        public StockIndex present() {
+            return table.index(StockIndex.EMPTY);
+        }
+
+        @Override
+        public void forEachChange(StockIndex before, StockIndex after, Consumer<String> keys) {
+            before.ledgers().forEachDifference(after.ledgers(), (article, was, is) -> keys.accept(article));
+        }
+
+        @Override
+        public Long get(StockIndex index, String article, Instant now) {
+            return index.ledger(article).available();
+        }
+
+        @Override
+        public String id(String article) {
+            return Keys.unescaped(article);
+        }
     }
 }

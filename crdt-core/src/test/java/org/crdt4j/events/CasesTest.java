@@ -11,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.crdt4j.replica.Replica;
@@ -180,5 +182,145 @@ final class CasesTest {
         assertThrows(IllegalStateException.class, () -> world.a.update(tx -> at(tx).upkeep(outbox)));
         assertThrows(IllegalStateException.class, () -> world.a.update(tx -> cases.upkeep(outbox)));
         assertEquals(List.of(), acted);
+    }
+
+    @Test
+    void answer_countsHoweverLate_unlessItsCaseIsLongGone() {
+        cases.open("p", 5, Set.of("bank"), START);
+        world.pass(HOUR.multipliedBy(5));
+        assertEquals(Arrival.NEW, at(world.b).confirm("p", "bank", START)); // b lacks the case
+        world.sync();
+        cases.upkeep(outbox);
+        cases.open("q", 5, Set.of("bank"), world.now);
+        world.pass(DAY.multipliedBy(30));
+        assertEquals(Arrival.NEW, cases.confirm("q", "bank", START));
+        assertEquals(Arrival.NEW, cases.reject("p", "bank", START));
+        assertEquals(Arrival.TOO_LATE, cases.confirm("unknown", "bank", START));
+        assertEquals(Arrival.TOO_FAR_AHEAD, cases.reject("q", "bank", world.ago(-61)));
+        cases.upkeep(outbox);
+        assertEquals(List.of("pay/p/confirmed", "pay/p/rejected", "pay/q/confirmed"), acted);
+        assertEquals(new RefusedEvents(1, 1), at(world.a).refused());
+        assertEquals(new RefusedEvents(0, 0), at(world.b).refused());
+    }
+
+    @Test
+    void timeout_waitsForPeersAndForTheQueue() {
+        cases.open("p", 5, Set.of("bank"), START);
+        decide("paid");
+        Instant end = START.plus(HOUR.multipliedBy(3)).plusSeconds(60);
+        world.now = end;
+        assertEquals(List.of(), cases.rejectOverdue(HOUR.multipliedBy(2), Instant.MAX));
+        world.pass(DAY);
+        assertEquals(List.of(), cases.rejectOverdue(HOUR.multipliedBy(2), end));
+        assertEquals(List.of(), cases.rejectOverdue(HOUR.multipliedBy(2), Instant.MIN));
+        assertEquals(
+                List.of(new Cases.Case<>("p", 5, START, Cases.Status.REJECTED, Set.of("bank"), Set.of("timeout"))),
+                cases.rejectOverdue(HOUR.multipliedBy(2), end.plusMillis(1)));
+        assertEquals(List.of(), cases.rejectOverdue(HOUR, world.now));
+        assertThrows(IllegalStateException.class, () -> world.a.update(tx -> at(tx).rejectOverdue(HOUR, START)));
+    }
+
+    @Test
+    void eachConfirmationOfARejectedCase_isRefundedOnce_inAnyOrder() {
+        for (int turn = 0; turn < 4; turn++) {
+            String id = "p" + turn;
+            List<Runnable> events = new ArrayList<>(List.of(
+                    () -> cases.open(id, 5, Set.of("bank", "fraud"), START),
+                    () -> at(world.b).confirm(id, "bank", START),
+                    () -> at(world.c).reject(id, "fraud", START),
+                    () -> cases.confirm(id, "gift/card", START)));
+            Collections.rotate(events, turn);
+            acted.clear();
+            for (Runnable event : events) {
+                event.run();
+                for (Replica replica : world.all) {
+                    world.sync();
+                    at(replica)
+                            .withRefunds((key, refund) -> acted.add(key + " " + refund.service()))
+                            .upkeep(outbox);
+                }
+            }
+            Collections.sort(acted);
+            String start = "pay/" + id;
+            assertEquals(
+                    List.of(start + "/refund/bank bank", start + "/refund/gift%2Fcard gift/card", start + "/rejected"),
+                    acted);
+        }
+    }
+
+    @Test
+    void dueRefund_isKept_onlyIfTheApplicationAsksForRefunds() {
+        Cases<Integer> failing = cases.withRefunds((key, refund) -> {
+            throw new IllegalStateException("no bank");
+        });
+        decide("p");
+        cases.reject("p", "fraud", START);
+        assertEquals(List.of(1, 2), List.of(cases.dueActions(), failing.dueActions()));
+        for (int year = 0; year < 2; year++) {
+            failing.upkeep(outbox);
+            world.pass(Duration.ofDays(365));
+        }
+        assertEquals(List.of(0, 1), List.of(cases.dueActions(), failing.dueActions()));
+        cases.upkeep(outbox);
+        assertEquals(List.of("pay/p/rejected"), acted);
+        assertEquals(Set.of(""), storedKeys(world.a, "pay"));
+    }
+
+    @Test
+    void failedAction_waitsLongerEachTime_andComesAfterNewOnes() {
+        decide("bad");
+        List<Long> attempts = new ArrayList<>();
+        for (int second = 0; second < 1200; second++) {
+            at(world.a).upkeep((key, payment) -> {
+                attempts.add(Duration.between(START, world.now).toSeconds());
+                throw new IllegalStateException("no carrier");
+            });
+            world.pass(Duration.ofSeconds(1));
+        }
+        assertEquals(List.of(0L, 1L, 3L, 7L, 15L, 31L, 63L, 127L, 255L, 511L, 811L, 1111L), attempts);
+        world.pass(HOUR);
+        decide("new");
+        cases.upkeep(outbox);
+        assertEquals(List.of("pay/new/confirmed", "pay/bad/confirmed"), acted);
+    }
+
+    @Test
+    void slowFailures_doNotUseUpTheTermOfEachHolder() {
+        cases.upkeep(outbox);
+        for (int id = 0; id < 50; id++) {
+            decide("bad" + id);
+        }
+        decide("good");
+        cases.upkeep((key, payment) -> {
+            acted.add(payment.id());
+            if (!payment.id().equals("good")) {
+                round(Duration.ofSeconds(30));
+                throw new IllegalStateException("timed out");
+            }
+        });
+        assertEquals(List.of("bad0", "good", "bad9", "bad1"), acted.subList(0, 4));
+        acted.clear();
+        for (int pass = 0; pass < 2; pass++) {
+            cases.upkeep((key, payment) -> {
+                acted.add(payment.id());
+                world.pass(Duration.ofSeconds(30));
+                throw new IllegalStateException("timed out");
+            });
+        }
+        assertEquals(List.of("bad0", "bad9"), acted); // each upkeep returns after one slow repetition
+    }
+
+    @Test
+    void deletedCases_areNotBroughtBackByTheUpkeep() {
+        cases.upkeep(outbox);
+        decide("p");
+        world.sync();
+        cases.delete();
+        round(HOUR, world.a, world.b);
+        assertEquals(List.of(), acted);
+        assertEquals(List.of(Set.of(), Set.of()), List.of(world.a.names(), world.b.names()));
+        decide("q");
+        cases.upkeep(outbox);
+        assertEquals(List.of("pay/q/confirmed"), acted);
     }
 }

@@ -10,10 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.codec.Limits;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.ReplicaObjects;
 import org.junit.jupiter.api.Test;
 
@@ -85,5 +88,52 @@ final class LatestValuesTest {
         assertEquals(Arrival.NEW, all.put("ann", 1, Instant.EPOCH));
         all.upkeep();
         assertEquals(1, all.snapshot().size());
+    }
+
+    @Test
+    void removal_isNotTooLateWhileAValueCouldBeShown() {
+        LatestValues<String> parked = LatestValues.of(world.a, "parked", LATENESS, DAY);
+        parked.put("ann", "depot", START);
+        world.pass(DAY);
+        assertEquals(Arrival.TOO_LATE, parked.put("ann", "harbour", START.plusSeconds(1)));
+        assertEquals(Arrival.TOO_LATE, parked.remove("bob", START.minusSeconds(1)));
+        assertEquals(Arrival.NEW, parked.remove("ann", START));
+        assertEquals(Map.of(), parked.snapshot());
+        assertEquals(new RefusedEvents(2, 0), parked.refused());
+    }
+
+    @Test
+    void trueEvent_replacesOneFromTheFuture() {
+        world.pass(DAY);
+        List.of("ann", "bob").forEach(key -> at(world.b).put(key, "wrong", world.now));
+        at(world.b).put("cy", "wrong", world.now);
+        world.now = START.plusSeconds(60);
+        at(world.b).put("dan", "a little fast", START.plusSeconds(120));
+        world.now = START;
+        world.sync();
+        assertEquals(Arrival.NEW, places.put("ann", "harbour", START));
+        assertEquals(Arrival.NEW, places.remove("bob", START));
+        assertEquals(Arrival.TOO_LATE, places.put("cy", "harbour", world.ago(3601)));
+        assertEquals(Arrival.REPEATED, places.put("dan", "harbour", START));
+        world.sync();
+        assertEquals(
+                List.of("harbour", "a little fast", "wrong"),
+                at(world.b).snapshot().values().stream()
+                        .map(LatestValues.Reading::value)
+                        .toList());
+    }
+
+    @Test
+    void valueThatOnlyFitsWithoutItsSummary_isRefused() {
+        Object value = "deep";
+        for (int depth = 0; depth < Limits.defaults().maxDepth() - 2; depth++) {
+            value = List.of(value);
+        }
+        assertEquals(Arrival.NEW, places.put("ann", value, START));
+        assertEquals(Arrival.NEW, places.put("bob", "long".repeat(1000), START));
+        Object deeper = List.of(value);
+        assertThrows(LimitExceededException.class, () -> places.put("cy", deeper, START));
+        world.sync();
+        assertEquals(Set.of("ann", "bob"), at(world.b).snapshot().keySet());
     }
 }

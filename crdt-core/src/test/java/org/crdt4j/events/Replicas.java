@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
 
 /** Three replicas with one clock that the test sets. Changes travel only when the test says so. */
 final class Replicas {
@@ -25,11 +26,14 @@ final class Replicas {
     final List<Replica> all = List.of(a, b, c);
 
     Replica open(int number) {
+        return builder(number).open();
+    }
+
+    ReplicaBuilder builder(int number) {
         return Replica.builder("replica " + number)
                 .id(new ReplicaId(number, 0))
                 .time((InstantSource) () -> now)
-                .ticker(() -> 0)
-                .open();
+                .ticker(() -> 0);
     }
 
     void pass(Duration time) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.junit.jupiter.api.Test;
 
@@ -101,5 +102,111 @@ final class StockTest {
         settleAfter(DAY);
         assertEquals(600, Set.copyOf(acted).size());
         assertEquals(0, stock.available("tea"));
+    }
+
+    @Test
+    void answer_isServedOnlyForTheOrderAsItWasPassed() {
+        stock.deliver("tea", "d", 100, world.ago(9));
+        stock.order("tea", "o", 2, world.ago(5));
+        assertEquals(new Stock.Answer(Arrival.REPEATED, true), stock.order("tea", "o", 2, START));
+        assertEquals(new Stock.Answer(Arrival.REPEATED, false), stock.order("tea", "o", 50, START));
+        stock.cancel("tea", "o", world.ago(2));
+        assertEquals(new Stock.Answer(Arrival.REPEATED, false), stock.order("tea", "o", 2, START));
+    }
+
+    @Test
+    void adjustment_appliesWhateverTheStockIs() {
+        stock.deliver("tea", "d", 10, world.ago(9));
+        stock.order("tea", "before", 8, world.ago(5));
+        stock.order("tea", "after", 1, START);
+        assertEquals(Arrival.NEW, at(world.b).adjust("tea", "d", -5, START));
+        assertEquals(Arrival.NEW, stock.adjust("tea", "count", 0, START));
+        world.sync();
+        assertEquals(Arrival.REPEATED, stock.adjust("tea", "d", -5, START));
+        assertEquals(-3, stock.available("tea"));
+        settleAfter(DAY.multipliedBy(2));
+        assertEquals(List.of("stock/tea/after/oversold"), acted);
+        stock.adjust("tea", "found", 4, world.now);
+        settleAfter(DAY.multipliedBy(2));
+        assertEquals(1, stock.available("tea"));
+        assertEquals(Set.of("", "tea"), storedKeys(world.a, "stock"));
+    }
+
+    @Test
+    void servedOrder_isShippedOnce_unlessItIsCancelled() {
+        stock.deliver("tea", "d", 3, world.ago(9));
+        List.of("1", "2", "3", "4").forEach(id -> stock.order("tea", id, 1, START));
+        stock.cancel("tea", "2", world.ago(-1));
+        for (int hours = 0; hours < 30; hours++) {
+            for (Replica replica : world.all) {
+                world.sync();
+                at(replica)
+                        .withShipments((key, order) -> acted.add(key))
+                        .upkeep(world.now, (key, order) -> acted.add(key));
+            }
+            assertEquals(
+                    hours < 2 ? List.of() : List.of("stock/tea/4/oversold", "stock/tea/1/served", "stock/tea/3/served"),
+                    acted);
+            world.pass(HOUR);
+        }
+        assertEquals(Set.of("", "tea"), storedKeys(world.a, "stock"));
+    }
+
+    @Test
+    void dueShipment_outlastsItsOrder_andEndsWithACancellation() {
+        Stock failing = stock.withShipments((key, order) -> {
+            throw new IllegalStateException("no carrier");
+        });
+        stock.deliver("tea", "d", 5, world.ago(9));
+        List.of("kept", "cancelled").forEach(id -> stock.order("tea", id, 2, START));
+        world.pass(HOUR.multipliedBy(2));
+        failing.upkeep(world.now, (key, order) -> acted.add(key));
+        assertEquals(List.of(0, 2), List.of(stock.dueActions(), failing.dueActions()));
+        stock.cancel("tea", "cancelled", world.now);
+        failing.upkeep(world.now, (key, order) -> acted.add(key));
+        settleAfter(DAY.multipliedBy(9));
+        List<Stock.Order> shipped = new ArrayList<>();
+        stock.withShipments((key, order) -> shipped.add(order)).upkeep(world.now, (key, order) -> acted.add(key));
+        assertEquals(List.of(new Stock.Order("tea", "kept", 2, START, true, false)), shipped);
+        assertEquals(List.of(), acted);
+        assertEquals(3, stock.available("tea"));
+    }
+
+    @Test
+    void articlesAndUnsettledOrders_comeInPages() {
+        List.of("b/1", "a", "c").forEach(article -> stock.deliver(article, "d", 1, world.ago(9)));
+        stock.order("a", "settled", 1, START);
+        world.pass(HOUR.multipliedBy(2));
+        List.of("c", "b/1", "a").forEach(article -> stock.order(article, "o.1", 1, world.now));
+        stock.order("c", "cancelled", 1, world.ago(-5));
+        stock.cancel("c", "cancelled", world.ago(-6));
+        assertEquals(List.of("a", "b/1"), stock.articles("", 2));
+        assertEquals(List.of("c"), stock.articles("b/1", 2));
+        List<Stock.Order> first = stock.unsettled(world.now, "", 2);
+        assertEquals(
+                List.of(
+                        new Stock.Order("a", "o.1", 1, world.now, false, false),
+                        new Stock.Order("b/1", "o.1", 1, world.now, true, false)),
+                first);
+        assertEquals(
+                List.of(stock.get("c", "o.1").orElseThrow()),
+                stock.unsettled(world.now, first.get(1).cursor(), 2));
+        assertEquals(4, stock.unsettled(START, "", 9).size());
+        stock.delete();
+        assertEquals(List.of(), stock.articles("", 2));
+    }
+
+    @Test
+    void manyArticles_areFoldedInFewUpdates() {
+        for (int article = 0; article < 600; article++) {
+            stock.deliver("sku" + article, "d", article + 1, START);
+        }
+        settleAfter(HOUR);
+        List<byte[]> updates = new ArrayList<>();
+        world.a.onPush(updates::add);
+        settleAfter(DAY.multipliedBy(2));
+        assertEquals(3, updates.size());
+        assertEquals(601, storedKeys(world.a, "stock").size());
+        assertEquals(600, stock.available("sku599"));
     }
 }

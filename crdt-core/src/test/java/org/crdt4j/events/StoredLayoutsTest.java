@@ -88,4 +88,23 @@ final class StoredLayoutsTest {
         assertStored("a%2Fb/k/order", 4, FIRST, -7, 3_600_000L, SECOND, 2);
         assertStored("a%2Fb", 5, FIRST, 3L);
     }
+
+    @Test
+    void refundAdjustmentAndShipment() {
+        Cases<String> cases = Cases.of(world.a, "events", Replicas.LATENESS, Replicas.DAY);
+        cases.open("k", "text", Set.of("bank"), FIRST);
+        cases.confirm("k", "bank", FIRST);
+        cases.reject("k", "fraud", FIRST);
+        cases.withRefunds((key, refund) -> {}).upkeep((key, subject) -> {});
+        assertStored("k", 7, text(FIRST), Set.of("bank"), Set.of("bank"), Set.of("fraud"), FIRST, 2, Set.of("bank"));
+        cases.delete();
+        Stock stock = Stock.of(world.a, "events", Replicas.LATENESS, Replicas.DAY);
+        stock.adjust("a", "k", 3, FIRST);
+        assertStored("a/k/adjustment", 8, FIRST, 3);
+        stock.order("a", "k", 2, SECOND);
+        world.pass(Replicas.DAY);
+        stock.withShipments((key, order) -> {}).upkeep(world.now, (key, order) -> {});
+        assertStored("a/k/order", 4, SECOND, -2, 86_400_000L, null, 0);
+        assertStored("a/k/served", 9, SECOND, 2, true);
+    }
 }

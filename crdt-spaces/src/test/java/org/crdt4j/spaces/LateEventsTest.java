@@ -3,6 +3,7 @@ package org.crdt4j.spaces;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.events.Feed;
 import org.crdt4j.events.Lateness;
@@ -155,6 +157,56 @@ final class LateEventsTest {
                 assertEquals(FourSystems.FORGOTTEN, atClient.shown());
             }
         }
+    }
+
+    @Test
+    void device_dropsOnlyByTheTimeThatItsServerHasTold() {
+        try (Devices devices = new Devices()) {
+            Devices.Server server = devices.server(store, this::timed, endpoint -> endpoint.clock(now::get));
+            Processes.stored(server.space(NAME), () -> feed(server.space(NAME)).post("p", "text", now.get()));
+            MemoryStore file = new MemoryStore();
+            Cable cable = new Cable(server.endpoint());
+            try (Spaces device = device(file, cable)) {
+                sync(device);
+                cable.cut();
+                cable.skew = Duration.ofDays(365);
+                feed(device.space(NAME)).upkeep();
+                assertTrue(device.space(NAME).plainValue("feed").isPresent());
+            }
+            now.set(now.get().plus(Duration.ofDays(2)));
+            cable.skew = Duration.ofDays(36_500);
+            try (Spaces device = device(file, cable)) {
+                feed(device.space(NAME)).upkeep();
+                assertTrue(device.space(NAME).plainValue("feed").isPresent());
+                cable.mend();
+                sync(device);
+                feed(device.space(NAME)).upkeep();
+                assertTrue(device.space(NAME).plainValue("feed").isEmpty());
+            }
+        }
+    }
+
+    @Test
+    void listener_hearsOfAnotherServer_andOfAnUpkeepThroughAnotherHandle() {
+        Space first = processes.start(this::timed).space(NAME);
+        Spaces second = processes.start(this::timed).spaces();
+        List<Boolean> isShown = new CopyOnWriteArrayList<>();
+        feed(second.space(NAME)).onChange(change -> isShown.add(change.after().isPresent()));
+        Processes.stored(first, () -> feed(first).post("p", "text", now.get()));
+        second.space(NAME).refresh();
+        Line.until(() -> isShown.size() == 1);
+        now.set(now.get().plus(Duration.ofDays(1)).plusSeconds(1));
+        feed(second.space(NAME)).upkeep();
+        Line.until(() -> isShown.size() == 2);
+        assertEquals(List.of(true, false), isShown);
+    }
+
+    private static Feed<String> feed(Space space) {
+        return Feed.of(space, "feed", Lateness.of(Duration.ofHours(1)), Duration.ofDays(1));
+    }
+
+    private static Spaces device(MemoryStore file, Cable cable) {
+        return Spaces.builder("ann").store(file).server(cable, () -> "ann").open();
     }
 
     private static void sync(Spaces device) {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.Lateness;
-import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 
 /** One of the four systems: its traffic, its use of the library, and a central computation that uses only the list of events. */
 interface Application {
@@ -20,7 +20,17 @@ interface Application {
     /** Sends the events of one new subject, such as a payment. */
     void produce(int number, Instant time, Random random, Consumer<Event> queue);
 
-    Arrival consume(Replica replica, Event event);
+    Arrival consume(ReplicaObjects replica, Event event);
+
+    /** Returns whether an event counts at a time although it is older than the lateness, whatever the node has. */
+    default boolean countsLate(Event event, Instant now) {
+        return false;
+    }
+
+    /** Returns whether an event counts at any age because of what a node has. */
+    default boolean hasSubject(ReplicaObjects replica, Event event) {
+        return false;
+    }
 
     void upkeep(Node node, Action<Object> outbox, Consumer<Event> queue);
 

@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.Feed;
-import org.crdt4j.replica.Replica;
+import org.crdt4j.map.ObservedRemoveMap;
+import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.replica.ReplicaObjects;
 
 /** Posts and replies, which are edited and deleted. A reader goes through all pages. */
 final class Forum implements Application {
@@ -26,7 +29,7 @@ final class Forum implements Application {
     /* Events are near multiples of ten minutes, so the clocks of all nodes end a wait in the same step. */
     private static final Duration REPLY_WAIT = Duration.ofMinutes(305);
 
-    private static Feed<Integer> feed(Replica replica) {
+    private static Feed<Integer> feed(ReplicaObjects replica) {
         return Feed.<Integer>of(replica, "feed", LATENESS, KEEP).withReplyWait(REPLY_WAIT);
     }
 
@@ -44,7 +47,7 @@ final class Forum implements Application {
     }
 
     @Override
-    public Arrival consume(Replica replica, Event event) {
+    public Arrival consume(ReplicaObjects replica, Event event) {
         Feed<Integer> feed = feed(replica);
         return switch (event.kind()) {
             case EDITED -> feed.edit(event.id(), event.number(), event.time());
@@ -54,6 +57,23 @@ final class Forum implements Application {
                         ? feed.post(event.id(), event.number(), event.time())
                         : feed.reply(event.id(), event.detail(), event.number(), event.time());
         };
+    }
+
+    @Override
+    public boolean countsLate(Event event, Instant now) {
+        return event.kind() == Event.Kind.DELETED && !event.time().plus(KEEP).isBefore(now);
+    }
+
+    /* The reads do not show a post that waits or is too old, so this looks at the stored form: it has a parent and content. */
+    @Override
+    public boolean hasSubject(ReplicaObjects replica, Event event) {
+        if (event.kind() != Event.Kind.DELETED) {
+            return false;
+        }
+        Set<List<?>> stored = replica.object("feed", ObservedRemoveMap.of(MultiValueRegister.<List<?>>type()))
+                .read(map -> map.get(event.id()).map(MultiValueRegister::value).orElse(Set.of()));
+        return stored.stream().anyMatch(post -> post.get(2) != null)
+                && stored.stream().allMatch(post -> post.get(3) != null);
     }
 
     @Override

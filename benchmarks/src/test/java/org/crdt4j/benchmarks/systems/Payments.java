@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.Cases;
-import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 
 /** Two services answer each payment. Some answers never come, some rejections follow the shipment, and overdue payments are rejected. */
 final class Payments implements Application {
@@ -26,7 +26,7 @@ final class Payments implements Application {
     private static final Duration KEEP = Duration.ofDays(4);
     private static final Duration OVERDUE = Duration.ofDays(1);
 
-    private static Cases<Integer> payments(Replica replica) {
+    private static Cases<Integer> payments(ReplicaObjects replica) {
         return Cases.of(replica, "payments", LATENESS, KEEP);
     }
 
@@ -45,12 +45,23 @@ final class Payments implements Application {
     }
 
     @Override
-    public Arrival consume(Replica replica, Event event) {
+    public Arrival consume(ReplicaObjects replica, Event event) {
         return switch (event.kind()) {
             case OPENED -> payments(replica).open(event.id(), event.number(), SERVICES, event.time());
             case CONFIRMED -> payments(replica).confirm(event.id(), event.detail(), event.time());
             default -> payments(replica).reject(event.id(), event.detail(), event.time());
         };
+    }
+
+    @Override
+    public boolean countsLate(Event event, Instant now) {
+        return event.kind() != Event.Kind.OPENED && !event.time().plus(KEEP).isBefore(now);
+    }
+
+    @Override
+    public boolean hasSubject(ReplicaObjects replica, Event event) {
+        return event.kind() != Event.Kind.OPENED
+                && payments(replica).get(event.id()).isPresent();
     }
 
     @Override

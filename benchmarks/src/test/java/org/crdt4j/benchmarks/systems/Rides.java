@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.LatestValues;
-import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 
 /** Drivers report for about two days, sign off or fall silent, and are replaced by new ones. */
 final class Rides implements Application {
 
     private static final Duration SILENCE = Duration.ofHours(8);
 
-    private static LatestValues<Integer> positions(Replica replica) {
+    private static LatestValues<Integer> positions(ReplicaObjects replica) {
         return LatestValues.of(replica, "positions", LATENESS, SILENCE);
     }
 
@@ -34,7 +34,7 @@ final class Rides implements Application {
     }
 
     @Override
-    public Arrival consume(Replica replica, Event event) {
+    public Arrival consume(ReplicaObjects replica, Event event) {
         return event.kind() == Event.Kind.MOVED
                 ? positions(replica).put(event.id(), event.number(), event.time())
                 : positions(replica).remove(event.id(), event.time());

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.events.Arrival;
+import org.crdt4j.replica.ReplicaObjects;
 
 /** The queue of an application, which delivers late, twice and to any node, and the ledger of the events that each node must have. */
 final class Traffic {
@@ -72,10 +73,20 @@ final class Traffic {
         }
     }
 
-    /* The ledger goes by the rule for lateness, and not by the answer. */
+    /* The ledger goes by the rule for lateness, and not by the answer. The transaction keeps a peer from bringing the subject meanwhile. */
     private void consume(Node node, Event event) {
+        boolean isLate = event.time().isBefore(node.now().minus(Application.LATENESS.late()))
+                && !application.countsLate(event, node.now());
+        if (isLate) {
+            node.replica().update(tx -> consume(node, tx, event, !application.hasSubject(tx, event)));
+        } else {
+            consume(node, node.replica(), event, false);
+        }
+    }
+
+    private void consume(Node node, ReplicaObjects objects, Event event, boolean isTooLate) {
         Arrival expected;
-        if (event.time().isBefore(node.now().minus(Application.LATENESS.late()))) {
+        if (isTooLate) {
             expected = Arrival.TOO_LATE;
         } else if (event.time().isAfter(node.now().plus(Application.LATENESS.ahead()))) {
             expected = Arrival.TOO_FAR_AHEAD;
@@ -84,7 +95,7 @@ final class Traffic {
             expected = holders.add(node) ? Arrival.NEW : Arrival.REPEATED;
             spreading.add(holders);
         }
-        Arrival answer = application.consume(node.replica(), event);
+        Arrival answer = application.consume(objects, event);
         answers.merge(answer, 1, Integer::sum);
         /* A peer may just have sent the event or a newer one. The values show whether that was true. */
         if (answer != Arrival.REPEATED && !Warehouse.mayOutliveItsOrder(event)) {

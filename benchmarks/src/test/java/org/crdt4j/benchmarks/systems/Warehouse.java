@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.Stock;
-import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 
 /** Orders exceed the deliveries. Some are cancelled, in time or too late. A partition lasts longer than an order is kept. */
 final class Warehouse implements Application {
@@ -28,7 +28,7 @@ final class Warehouse implements Application {
 
     private record Books(Map<String, Long> available, List<Stock.Order> orders) {}
 
-    private static Stock stock(Replica replica) {
+    private static Stock stock(ReplicaObjects replica) {
         return Stock.of(replica, "stock", LATENESS, KEEP);
     }
 
@@ -52,7 +52,7 @@ final class Warehouse implements Application {
     }
 
     @Override
-    public Arrival consume(Replica replica, Event event) {
+    public Arrival consume(ReplicaObjects replica, Event event) {
         Stock stock = stock(replica);
         return switch (event.kind()) {
             case DELIVERED -> stock.deliver(event.detail(), event.id(), event.number(), event.time());

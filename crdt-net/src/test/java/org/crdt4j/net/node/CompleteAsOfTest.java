@@ -130,6 +130,20 @@ final class CompleteAsOfTest extends LiveNodes {
     }
 
     @Test
+    void eachList_getsTheTimeOfItsOwnNodes() {
+        GossipNode eu = node("eu");
+        GossipNode us = node("us", eu);
+        Instant first = now;
+        assertEquals(first, eu.completeAsOf(List.of("eu", "us"), TIMEOUT));
+        us.leave();
+        pass(10);
+        assertEquals(now, eu.completeAsOf(List.of("eu"), TIMEOUT));
+        assertEquals(first, eu.completeAsOf(List.of("us", "eu"), Duration.ZERO));
+        assertEquals(Instant.EPOCH, eu.completeAsOf(List.of("eu", "us", "us"), Duration.ZERO));
+        assertEquals(Instant.EPOCH, eu.completeAsOf(ALL, SHORT));
+    }
+
+    @Test
     void rollingDeploymentUnderOneName_advancesWithAllChanges() {
         List<String> two = Collections.nCopies(2, "shop");
         GossipNode older = node("shop");
