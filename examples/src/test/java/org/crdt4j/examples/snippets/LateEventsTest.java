@@ -6,6 +6,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -14,7 +15,9 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
@@ -25,11 +28,12 @@ import org.crdt4j.events.LatestValues;
 import org.crdt4j.events.Stock;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.Subscription;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
 
-/** The four services of the page on late events. */
+/** The four services of the pages on late events. */
 final class LateEventsTest {
 
     private volatile Instant now = Instant.parse("2026-03-02T09:00:00Z");
@@ -37,6 +41,8 @@ final class LateEventsTest {
     private final Lateness lateness = Lateness.of(ofHours(1));
     private final List<String> keys = new ArrayList<>();
     private final Action<Object> outbox = (key, subject) -> keys.add(key);
+    private final Stock shop = Stock.of(replica, "stock", lateness, ofDays(45));
+    private final Map<String, Map<String, Integer>> orders = new HashMap<>();
 
     private Replica open(String name) {
         return Replica.builder(name).time((InstantSource) () -> now).open();
@@ -61,22 +67,106 @@ final class LateEventsTest {
     }
 
     @Test
+    void listener() {
+        LatestValues<String> drivers = LatestValues.of(replica, "drivers", lateness, ofMinutes(5));
+        Map<String, String> markers = new HashMap<>();
+        // snippet: events-listener
+        Subscription subscription = drivers.onChange(change -> change.after()
+                .ifPresentOrElse(
+                        reading -> markers.put(change.id(), reading.value()), () -> markers.remove(change.id())));
+        // end
+        drivers.put("ann", "Harbour", now);
+        assertEquals(Map.of("ann", "Harbour"), markers);
+        now = now.plus(ofMinutes(6));
+        drivers.upkeep();
+        assertEquals(Map.of(), markers);
+        subscription.close();
+    }
+
+    @Test
+    void deadLetter_countsAtItsOwnTime() {
+        Stock stock = Stock.of(replica, "stock", lateness, ofDays(45));
+        Instant deliveredAt = now;
+        now = now.plus(ofMinutes(90));
+        assertEquals(Arrival.TOO_LATE, stock.deliver("tea", "d-1", 1000, deliveredAt));
+        stock.order("tea", "o-1", 50, now.minus(ofMinutes(55)));
+        for (int run = 0; run < 2; run++) {
+            // snippet: events-dead-letter
+            Stock forOldEvents = Stock.of(replica, "stock", Lateness.of(ofDays(45)), ofDays(45));
+            forOldEvents.deliver("tea", "d-1", 1000, deliveredAt); // the time that the event carries
+            // end
+            now = now.plus(ofHours(2));
+            stock.upkeep(now, outbox);
+            assertEquals(List.of(), keys);
+            assertEquals(950, stock.available("tea"));
+        }
+    }
+
+    @Test
     void payments() {
         for (int run = 0; run < 2; run++) {
             // snippet: events-payments
-            Cases<Integer> payments = Cases.of(replica, "payments", lateness, ofDays(7));
+            Cases<Integer> payments = Cases.of(replica, "payments", lateness, ofDays(180));
 
             payments.confirm("p-17", "bank", now); // an answer may come before its case
             payments.open("p-17", 4990, Set.of("bank", "fraud"), now.minusSeconds(2));
             payments.confirm("p-17", "fraud", now); // or reject("p-17", "fraud", now)
             var status = payments.get("p-17").orElseThrow().status(); // CONFIRMED
-            var overdue = payments.overdue(ofHours(2)); // pending for that long; see missing() of each
 
             payments.upkeep(outbox); // from a timer; the key is payments/p-17/confirmed
             // end
             assertEquals(Cases.Status.CONFIRMED, status);
-            assertEquals(List.of(), overdue);
             assertEquals(List.of("payments/p-17/confirmed"), keys);
+        }
+    }
+
+    @Test
+    void timeout_waitsForTheQueue_andALaterChargeIsRefunded() {
+        Cases<Integer> payments = Cases.of(replica, "payments", lateness, ofDays(180));
+        Instant start = now;
+        payments.open("paid", 990, Set.of("bank"), start);
+        payments.open("slow", 990, Set.of("bank"), start);
+        try (GossipNode node = GossipNode.builder(replica).start();
+                GossipNode us = GossipNode.builder(open("us"))
+                        .seeds(node.address().toString())
+                        .start()) {
+            us.catchUp(1, ofMinutes(2)).join();
+            Runnable timer = () -> {
+                node.completeAsOf(List.of("eu", "us"), ofMinutes(2));
+                // snippet: events-timeout
+                Instant complete = node.completeAsOf(List.of("eu", "us"), ofSeconds(10)); // from a timer
+                payments.rejectOverdue(ofHours(2), complete); // rejects after 2 hours and 61 minutes
+                payments.withRefunds(outbox).upkeep(outbox);
+                // end
+            };
+            now = start.plus(ofMinutes(175));
+            timer.run();
+            payments.confirm("paid", "bank", start.plus(ofMinutes(119)));
+            now = start.plus(ofMinutes(182));
+            timer.run();
+            payments.confirm("slow", "bank", now);
+            timer.run();
+            timer.run();
+        }
+        assertEquals(List.of("payments/paid/confirmed", "payments/slow/rejected", "payments/slow/refund/bank"), keys);
+    }
+
+    @Test
+    void secondAttempt() {
+        Cases<String> payments = Cases.of(replica, "payments", lateness, ofDays(180));
+        for (int run = 0; run < 2; run++) {
+            // snippet: events-second-attempt
+            payments.open("o-7.1", "o-7", Set.of("bank"), now); // the value names the order
+            payments.reject("o-7.1", "bank", now); // the first card is declined
+            payments.open("o-7.2", "o-7", Set.of("bank"), now);
+            payments.confirm("o-7.2", "bank", now);
+
+            payments.upkeep((key, attempt) -> {
+                boolean isPaid = attempt.status() == Cases.Status.CONFIRMED;
+                outbox.run(isPaid ? "paid/" + attempt.value() : key, attempt); // once for the order
+            });
+            // end
+            assertEquals(List.of("payments/o-7.1/rejected", "paid/o-7"), keys);
         }
     }
 
@@ -90,12 +180,16 @@ final class LateEventsTest {
         feed.edit("b", "Yes, at noon", now); // or delete("b", now)
         List<Feed.Post<String>> page = feed.newest(1); // Yes, at noon
         String cursor = page.get(page.size() - 1).cursor(); // for the next request, at any node
-        var next = feed.before(cursor, 20); // Lunch?
+        var older = feed.before(cursor, 20); // Lunch?
+        var newer = feed.after(cursor, 20); // none yet
+        var replies = feed.replies("a", "", 20); // Yes, at noon; "" asks for the first page
 
         feed.upkeep(); // from a timer
         // end
         assertEquals("Yes, at noon", page.get(0).value());
-        assertEquals(List.of("Lunch?"), next.stream().map(Feed.Post::value).toList());
+        assertEquals(List.of("Lunch?"), older.stream().map(Feed.Post::value).toList());
+        assertEquals(List.of(), newer);
+        assertEquals(page, replies);
     }
 
     @Test
@@ -106,24 +200,108 @@ final class LateEventsTest {
                         .start()) {
             us.catchUp(1, ofMinutes(2)).join();
             // snippet: events-stock
-            Stock stock = Stock.of(replica, "stock", lateness, ofDays(14));
+            Stock stock = Stock.of(replica, "stock", lateness, ofDays(45)).withShipments(outbox);
 
             stock.deliver("tea", "d-1", 5, now.minusSeconds(60));
             Stock.Answer answer = stock.order("tea", "o-2", 4, now); // isServed() is true, for now
             stock.order("tea", "o-1", 3, now.minusSeconds(30)); // was earlier, so o-2 is oversold
-            stock.cancel("tea", "o-1", now.plusSeconds(1)); // its units return at that time
-            long left = stock.available("tea"); // 5
+            stock.adjust("tea", "broken-1", -1, now); // a loss
+            long left = stock.available("tea"); // 1
 
             Instant complete = node.completeAsOf(List.of("eu", "us"), ofSeconds(10)); // from a timer
-            stock.upkeep(complete, outbox); // after 61 minutes, the key is stock/tea/o-2/oversold
+            stock.upkeep(complete, outbox); // after 61 minutes: stock/tea/o-2/oversold and stock/tea/o-1/served
             // end
             assertTrue(answer.isServed());
-            assertEquals(5, left);
+            assertEquals(1, left);
             assertEquals(List.of(), keys);
             now = now.plus(ofMinutes(61)).plusSeconds(1);
             stock.upkeep(node.completeAsOf(List.of("eu", "us"), ofMinutes(2)), outbox);
-            assertEquals(List.of("stock/tea/o-2/oversold"), keys);
+            assertEquals(List.of("stock/tea/o-2/oversold", "stock/tea/o-1/served"), keys);
         }
+    }
+
+    private boolean orderAll(String id, Map<String, Integer> lines, Instant time) {
+        orders.put(id, lines);
+        Stock stock = shop;
+        // snippet: events-lines
+        boolean isWhole = true;
+        for (var line : lines.entrySet()) { // the units by article
+            isWhole &= stock.order(line.getKey(), id, line.getValue(), time).isServed();
+        }
+        if (!isWhole) { // turn the customer away, and free the other articles at once
+            lines.keySet().forEach(article -> stock.cancel(article, id, time));
+        }
+        // end
+        return isWhole;
+    }
+
+    private Set<String> articlesOf(String id) {
+        return orders.get(id).keySet();
+    }
+
+    private void settleLines() {
+        now = now.plus(ofHours(2));
+        Instant complete = now;
+        Stock stock = shop;
+        // snippet: events-lines-upkeep
+        Action<Stock.Order> ship = (key, line) -> {
+            boolean isWhole = articlesOf(line.id()).stream()
+                    .map(article -> stock.get(article, line.id()))
+                    .allMatch(other -> other.filter(it -> it.isServed() && !it.isCancelled())
+                            .isPresent());
+            if (isWhole) {
+                outbox.run("ship/" + line.id(), line); // all lines make the same key
+            }
+        };
+        stock.withShipments(ship).upkeep(complete, (key, line) -> {
+            if (!line.isCancelled()) {
+                outbox.run("apology/" + line.id(), line);
+            }
+            articlesOf(line.id()).forEach(article -> stock.cancel(article, line.id(), now));
+        });
+        // end
+    }
+
+    @Test
+    void orderOfSeveralArticles_isShippedWholeOrNotAtAll() {
+        shop.deliver("cup", "d", 3, now.minusSeconds(60));
+        shop.deliver("saucer", "d", 2, now.minusSeconds(60));
+        for (int run = 0; run < 2; run++) {
+            assertTrue(orderAll("set", Map.of("cup", 1, "saucer", 1), now));
+            assertTrue(orderAll("displaced", Map.of("cup", 1, "saucer", 1), now.plusSeconds(1)));
+            assertFalse(orderAll("short", Map.of("cup", 1, "saucer", 1), now.plusSeconds(2)));
+            assertTrue(orderAll("single", Map.of("cup", 1), now.plusSeconds(3)));
+        }
+        assertTrue(orderAll("late", Map.of("saucer", 1), now.minusSeconds(30)));
+        settleLines();
+        settleLines();
+        assertEquals(Set.of("ship/late", "ship/set", "ship/single", "apology/displaced"), Set.copyOf(keys));
+        assertEquals(List.of(1L, 0L), List.of(shop.available("cup"), shop.available("saucer")));
+    }
+
+    @Test
+    void partialReturn_andSmallerOrder_inventNoStock() {
+        Stock stock = shop.withShipments((key, order) -> keys.add(key + " " + order.units()));
+        stock.deliver("tea", "d", 20, now.minusSeconds(60));
+        stock.order("tea", "o-1", 10, now);
+        now = now.plus(ofDays(3));
+        stock.upkeep(now, outbox);
+        Instant orderedAt = now.minusSeconds(600);
+        stock.order("tea", "o-2", 10, orderedAt);
+        for (int run = 0; run < 2; run++) {
+            // snippet: events-return
+            stock.deliver("tea", "o-1.return-1", 3, now); // 3 units of the shipped order o-1 are back
+
+            stock.cancel("tea", "o-2", orderedAt); // o-2 is not settled, and goes from 10 units to 7
+            stock.order("tea", "o-2.b", 7, orderedAt.plusNanos(1)); // this keeps its place in the line
+            // end
+            assertEquals(6, stock.available("tea"));
+        }
+        stock.order("tea", "o-3", 1, orderedAt.minusSeconds(1)); // would have displaced all of o-2
+        now = now.plus(ofHours(2));
+        stock.upkeep(now, (key, order) -> assertTrue(order.isCancelled()));
+        assertEquals(List.of("stock/tea/o-1/served 10", "stock/tea/o-3/served 1", "stock/tea/o-2.b/served 7"), keys);
+        assertEquals(List.of(5L, 0L), List.of(stock.available("tea"), (long) stock.dueActions()));
     }
 
     @Test
@@ -133,7 +311,7 @@ final class LateEventsTest {
         // snippet: events-outbox
         // create table outbox (id text primary key, subject text, sent timestamp)
         String sql = "insert into outbox (id, subject) values (?, ?) on conflict do nothing";
-        Action<Object> outbox = (key, subject) -> { // a Cases.Case or a Stock.Order
+        Action<Object> outbox = (key, subject) -> { // a case, a refund or an order
             try (var connection = database.getConnection();
                     var insert = connection.prepareStatement(sql)) {
                 insert.setString(1, key);
