@@ -60,6 +60,11 @@ final class RegisteredChanges implements DeclaredChanges, Registrations {
     }
 
     @Override
+    public @Nullable Object writtenByCustomCodec(Object value) {
+        return classes.findKnown(value) instanceof OwnClass own ? own.writer().apply(value) : null;
+    }
+
+    @Override
     public void copyNotes(Object original, Object copy) {
         remainders.copy(original, copy);
         classes.otherForms().copy(original, copy);

@@ -11,6 +11,8 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.internal.TwinOwner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replica context of one live object: the replica's identity and clock, the events seen of the object, and the source of new dots.
@@ -99,6 +101,17 @@ public interface ReplicaContext extends EventSource {
     /** Notes that a read has kept about so many bytes of heap for the next one. Any thread may call this. */
     @InternalApi
     default void noteKeptBytes(long bytes) {}
+
+    /** Like {@link #noteKeptBytes}, for the copies of mutable values. */
+    @InternalApi
+    default void noteTwinBytes(long bytes) {}
+
+    /** Returns what frees the originals of the object's mutable values, or null if the object is never closed. */
+    @InternalApi
+    @SuppressWarnings("exports") // only this library calls it
+    default @Nullable TwinOwner twinOwner() {
+        return null;
+    }
 
     /** Returns whether a time to live is known to have deleted the object at some time. Only a change may ask this, and no read. */
     @InternalApi

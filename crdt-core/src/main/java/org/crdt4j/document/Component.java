@@ -222,12 +222,12 @@ final class Component {
                             + " its type parameter: read the enclosing record");
         }
         if (whereAbsent != null) {
-            return new Read.Value(field.form().unsharedDefault(whereAbsent));
+            return new Read.Value(field.form().unsharedDefault(whereAbsent, documents));
         }
         if (ignoresDefault) {
             advice.onIgnoredDefault(history.whereAbsent());
         }
-        return kotlinDefault != null ? Read.None.KOTLIN_DEFAULT : withoutKotlinDefault(depth);
+        return kotlinDefault != null ? Read.None.KOTLIN_DEFAULT : withoutKotlinDefault(documents, depth);
     }
 
     /** Returns what was read, or the empty value in the place of a refused record that may be absent. */
@@ -242,9 +242,13 @@ final class Component {
 
     /** Returns what a Java record without a history reads from an absent field. */
     Read withoutKotlinDefault(int depth) {
+        return withoutKotlinDefault(List.of(), depth);
+    }
+
+    private Read withoutKotlinDefault(List<Document> documents, int depth) {
         return isRequiredRecord()
                 ? field.nested().absent(depth + 1)
-                : new Read.Value(orElse == null ? null : field.form().unsharedDefault(orElse));
+                : new Read.Value(orElse == null ? null : field.form().unsharedDefault(orElse, documents));
     }
 
     boolean isRequiredRecord() {
@@ -518,7 +522,7 @@ final class Component {
                         || (plan.purpose != WritePlan.Purpose.TRIAL && (plan.createsDocument() || plan.isCurrent())));
         boolean mayBeComputed = hasOtherKotlinDefault(record, 0); // the next read could then give another value
         if ((isDefault && !hasOtherKind(places)) || mayBeComputed) {
-            Object stored = content == null ? FieldForm.NULL : field.form().stored(content);
+            Object stored = content == null ? FieldForm.NULL : field.form().stored(content, plan.copies);
             field.form().admit(places.get(0).document(), stored);
             Runnable edit = () -> Copies.assignInitial(places.get(0), history.earlyName(), stored);
             if (mayBeComputed) {

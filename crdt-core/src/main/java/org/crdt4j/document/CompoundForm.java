@@ -12,8 +12,9 @@ sealed interface CompoundForm permits ListForm, FormerRegister {
      * Reads the value.
      *
      * @param fields returns the live fields of a kind
+     * @param document one of the documents that have these fields; null if there is none
      */
-    Read read(Function<Kind, List<Object>> fields, String name, int depth);
+    Read read(Function<Kind, List<Object>> fields, @Nullable Document document, String name, int depth);
 
     /** Adds the edits that change the value to a different one, see {@link FieldForm#compare(List, Object, Object, WritePlan)}. */
     void compare(List<Place> places, @Nullable Object before, @Nullable Object after, WritePlan plan);

@@ -31,6 +31,8 @@ import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.document.WritePlan.Purpose;
+import org.crdt4j.internal.StoredCopies;
+import org.crdt4j.internal.Twins;
 import org.crdt4j.map.KeyRole;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.NestingMap;
@@ -293,9 +295,10 @@ public final class Document
 
     private Causal<DotMap<Field, KeyStore<FieldStore>>> writeChange(
             Policy<?> policy, Object before, Object after, Consumer<Object> check) {
-        Object stored = MutableRecords.asLastStored(this, bound(policy), before);
+        OutermostRecord record = new OutermostRecord(this, policy);
+        Object stored = record.asLastStored(before);
         check.accept(stored);
-        return new OutermostRecord(this, policy).write(Purpose.CHANGE, new Read.Value(stored), after);
+        return record.write(Purpose.CHANGE, new Read.Value(stored), after);
     }
 
     /** Writes only the changed values of a record to this empty document, so that the caller can check whether they can be sent. */
@@ -304,6 +307,23 @@ public final class Document
         if (before.getClass() == after.getClass()) {
             new OutermostRecord(this, policy).write(Purpose.TRIAL, new Read.Value(before), after);
         }
+    }
+
+    Twins twins() {
+        return outermostKeptReads().twins();
+    }
+
+    /* A read of a record, or of a part of one, begins with this. */
+    void dropOutdatedReads() {
+        outermostKeptReads().dropIfOutdated();
+    }
+
+    void countTwins(Object value) {
+        outermostKeptReads().countTwins(value);
+    }
+
+    void commit(StoredCopies copies) {
+        copies.commit(replicaContext());
     }
 
     DeclaredChanges declaredChanges() {

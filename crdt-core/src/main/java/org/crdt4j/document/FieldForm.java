@@ -7,18 +7,21 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.internal.ChangesInPlace;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordType;
-import org.crdt4j.internal.Twins;
+import org.crdt4j.internal.StoredCopies;
 import org.crdt4j.map.KeptReads;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
@@ -102,7 +105,7 @@ final class FieldForm {
         return known;
     }
 
-    /** Returns whether a value that was read may contain {@link Twins}. */
+    /** Returns whether a value that was read may contain {@linkplain org.crdt4j.internal.Twins twins}. */
     boolean hasTwins() {
         if (hasTwinsOfWholeValues()) {
             return true;
@@ -142,9 +145,10 @@ final class FieldForm {
      * Returns the value of the fields with some names in some documents. Usually there is one of each, see {@link SplitField}.
      */
     Read read(List<Document> documents, List<String> names, int depth) {
+        Document first = documents.isEmpty() ? null : documents.get(0);
         return compound != null
-                ? compound.read(any -> liveIn(documents, names, any), names.get(0), depth)
-                : valueOfAll(liveIn(documents, names, kind), names.get(0), depth);
+                ? compound.read(any -> liveIn(documents, names, any), first, names.get(0), depth)
+                : valueOfAll(liveIn(documents, names, kind), first, names.get(0), depth);
     }
 
     private static List<Object> liveIn(List<Document> documents, List<String> names, Kind kind) {
@@ -172,8 +176,8 @@ final class FieldForm {
         String name = places.get(0).toString();
         int depth = places.get(0).names().size();
         return compound != null
-                ? compound.read(any -> Place.liveAt(places, any), name, depth)
-                : valueOfAll(Place.liveAt(places, kind), name, depth);
+                ? compound.read(any -> Place.liveAt(places, any), places.get(0).document(), name, depth)
+                : valueOfAll(Place.liveAt(places, kind), places.get(0).document(), name, depth);
     }
 
     boolean reads(Kind stored) {
@@ -213,15 +217,15 @@ final class FieldForm {
         return Place.anyHas(places, kind);
     }
 
-    /** Returns the value of some live fields of this kind. */
-    Read valueOfAll(List<Object> fields, String name, int depth) {
+    /** Returns the value of some live fields of this kind, which are in a document or below it. */
+    Read valueOfAll(List<Object> fields, @Nullable Document document, String name, int depth) {
         if (fields.isEmpty()) {
             return Read.None.ABSENT;
         }
         if (kind != Kind.DOCUMENT) {
             Optional<Object> value =
                     fields.size() == 1 ? valueOf(fields.get(0), name) : new SplitField(this).read(fields, name);
-            return value.isPresent() ? new Read.Value(form.unshared(value.get())) : Read.None.ABSENT;
+            return value.isPresent() ? new Read.Value(form.unshared(value.get(), document)) : Read.None.ABSENT;
         }
         List<Document> documents = fields.stream().map(Document.class::cast).toList();
         return entries != null
@@ -346,15 +350,15 @@ final class FieldForm {
             return;
         }
         switch (kind) {
-            case REGISTER -> plan.add(register(place, after));
-            case MULTI_VALUE -> plan.add(multiValue(place, (Set<?>) after));
+            case REGISTER -> plan.add(register(place, after, plan.copies));
+            case MULTI_VALUE -> plan.add(multiValue(place, (Set<?>) after, plan.copies));
             case COUNTER -> {
                 long amount = Exact.toLong(big(after).subtract(big(before)));
                 plan.add(() -> place.increment(amount));
             }
             case SET -> set(place, before == null ? Set.of() : (Set<?>) before, (Set<?>) after, plan);
             case LIST, MOVABLE_LIST ->
-                plan.add(list(place, before == null ? List.of() : (List<?>) before, (List<?>) after));
+                plan.add(list(place, before == null ? List.of() : (List<?>) before, (List<?>) after, plan.copies));
             case TEXT, RICH_TEXT -> plan.add(text(place, before == null ? "" : (String) before, (String) after));
             case FLAG -> plan.add(Boolean.TRUE.equals(after) ? place::enable : place::disable);
             case DOCUMENT -> document(List.of(place), before, after, plan);
@@ -367,7 +371,7 @@ final class FieldForm {
                 : BigInteger.valueOf(number == null ? 0 : ((Number) number).longValue());
     }
 
-    private Runnable register(Place place, Object after) {
+    private Runnable register(Place place, Object after, StoredCopies copies) {
         ValueForm element = form.element();
         Object present = element == null && form.entry().isEmpty() ? null : place.storedValue();
         if (present instanceof UnknownValue unknown) {
@@ -381,21 +385,21 @@ final class FieldForm {
         }
         Object stored;
         if (element != null && present instanceof Collection<?> elements && element.fitsAll(elements)) {
-            StoredList list = new StoredList(elements, element, place.toString());
+            StoredList list = new StoredList(elements, element, place.toString(), copies);
             stored = after instanceof Set<?> set
                     ? Collections.unmodifiableSet(list.replacedBy(set))
                     : Collections.unmodifiableList(
                             list.replacedBy(list.withUnknownParts(new ArrayList<>((Collection<?>) after))));
         } else {
             Object replaced = form.isConverted() ? place.storedValue() : null;
-            stored = StoredParts.of(form, replaced == null ? List.of() : List.of(replaced), List.of(after))
+            stored = StoredParts.of(form, replaced == null ? List.of() : List.of(replaced), List.of(after), copies)
                     .get(0);
         }
         form.admit(place.document(), stored);
         return () -> place.assign(stored);
     }
 
-    private Runnable multiValue(Place place, Set<?> after) {
+    private Runnable multiValue(Place place, Set<?> after, StoredCopies copies) {
         if (after.size() > 1) {
             throw new IllegalArgumentException(
                     place + " can only be assigned one value: concurrent assignments make several, a write does not");
@@ -403,13 +407,16 @@ final class FieldForm {
         if (after.isEmpty()) {
             return () -> place.removeOnly(Kind.MULTI_VALUE);
         }
-        Object stored = StoredParts.of(form, form.isConverted() ? place.values() : Set.of(), new ArrayList<>(after))
+        Object stored = StoredParts.of(
+                        form, form.isConverted() ? place.values() : Set.of(), new ArrayList<>(after), copies)
                 .get(0);
         form.admit(place.document(), stored);
         return () -> place.assignMultiValue(stored);
     }
 
-    private void set(Place place, Set<?> before, Set<?> after, WritePlan plan) {
+    private void set(Place place, Set<?> read, Set<?> wanted, WritePlan plan) {
+        Set<?> before = withoutTracesOfLooking(read);
+        Set<?> after = withoutTracesOfLooking(wanted);
         Set<Object> edited = form.hasTwins().get() ? changedInPlace(before, after) : Set.of();
         for (Object stored : edited.isEmpty() ? Set.of() : place.elements()) {
             if (form.shown(stored, place.toString()).filter(edited::contains).isPresent()) {
@@ -432,8 +439,10 @@ final class FieldForm {
             }
         }
         List<Object> written = form.isConverted()
-                ? StoredParts.of(form, replaced, added)
-                : added.stream().map(form::storedElement).toList();
+                ? StoredParts.of(form, replaced, added, plan.copies)
+                : added.stream()
+                        .map(element -> form.storedElement(element, plan.copies))
+                        .toList();
         for (Object stored : written) {
             form.admit(place.document(), stored);
             plan.add(() -> place.add(stored));
@@ -441,14 +450,32 @@ final class FieldForm {
         replaced.forEach(stored -> plan.add(() -> place.remove(stored)));
     }
 
+    /* An element that has filled a field when it was looked at may not equal the stored one any more. */
+    private Set<?> withoutTracesOfLooking(Set<?> elements) {
+        if (!form.hasTwins().get() || elements instanceof SortedSet) {
+            return elements;
+        }
+        Set<@Nullable Object> plain = new LinkedHashSet<>();
+        for (Object element : elements) {
+            plain.add(
+                    element == null
+                            ? null
+                            : ChangesInPlace.withoutTracesOfLooking(
+                                    element, form.changes().registrations()));
+        }
+        return plain;
+    }
+
     /* Returns the elements that still equal their earlier state, as they do if equals compares only an id. */
-    private static Set<Object> changedInPlace(Set<?> before, Set<?> after) {
+    private Set<Object> changedInPlace(Set<?> before, Set<?> after) {
         Map<Object, Object> earlier = new HashMap<>();
         before.forEach(element -> earlier.put(element, element));
         Set<Object> changed = new HashSet<>();
         for (Object element : after) {
             Object old = earlier.get(element);
-            if (old != null && !Contents.areSame(old, element) && Twins.wasChanged(element)) {
+            if (old != null
+                    && !Contents.areSame(old, element)
+                    && ChangesInPlace.wasChanged(element, form.changes().registrations())) {
                 changed.add(element);
             }
         }
@@ -456,14 +483,19 @@ final class FieldForm {
     }
 
     /* A hidden item is in neither copy, so the edit keeps it like an item that has arrived since. */
-    private Runnable list(Place place, List<?> before, List<?> after) {
+    private Runnable list(Place place, List<?> before, List<?> after, StoredCopies copies) {
+        /* An item that both lists have is not written, so its twin must not count as saved if another thread changes it meanwhile. */
+        boolean hasTwins = form.hasTwins().get();
         StoredList present = new StoredList(
-                List.copyOf(kind == Kind.LIST ? place.list() : place.movableList()), form, place.toString());
+                List.copyOf(kind == Kind.LIST ? place.list() : place.movableList()),
+                form,
+                place.toString(),
+                hasTwins ? StoredCopies.forTrial() : copies);
         List<Object> old = present.storedFormOf(before);
         List<Object> changed = new ArrayList<>(present.withUnknownParts(after));
         /* Nested collections take their form from the items that they replace, so both lists need the same source. */
-        List<Object> now = form.isConverted() && changed.stream().anyMatch(StoredPart::isContainer)
-                ? StoredList.storedFormOf(changed, before, old, form)
+        List<Object> now = hasTwins || (form.isConverted() && changed.stream().anyMatch(StoredPart::isContainer))
+                ? StoredList.storedFormOf(changed, before, old, form, copies)
                 : present.storedFormOf(changed);
         Set<Object> known = new HashSet<>();
         old.forEach(item -> known.add(Contents.keyOf(item)));
@@ -499,7 +531,7 @@ final class FieldForm {
     /** Adds the edits that write the initial value of a register, or those of a record's registers. Any other write of them wins. */
     void initialize(Place place, Object value, WritePlan plan) {
         if (kind == Kind.REGISTER) {
-            Object stored = form.stored(value);
+            Object stored = form.stored(value, plan.copies);
             plan.add(() -> place.assignInitial(stored));
         } else if (kind == Kind.DOCUMENT && entries == null) {
             nested().initialize(place, value, plan);

@@ -18,7 +18,7 @@ record FormerRegister(FieldForm declared, FieldForm register, boolean staysRegis
         implements CompoundForm {
 
     @Override
-    public Read read(Function<Kind, List<Object>> fields, String name, int depth) {
+    public Read read(Function<Kind, List<Object>> fields, @Nullable Document document, String name, int depth) {
         List<Object> own = fields.apply(declared.kind());
         List<Object> former = fields.apply(Kind.REGISTER);
         if (!former.isEmpty() && !staysRegister) {
@@ -27,7 +27,9 @@ record FormerRegister(FieldForm declared, FieldForm register, boolean staysRegis
                     "has values that were stored as registers, so of two concurrent changes of such a value one is lost: at one"
                             + " replica, remove the value and then write it again");
         }
-        return own.isEmpty() ? register.valueOfAll(former, name, depth) : declared.valueOfAll(own, name, depth);
+        return own.isEmpty()
+                ? register.valueOfAll(former, document, name, depth)
+                : declared.valueOfAll(own, document, name, depth);
     }
 
     @Override

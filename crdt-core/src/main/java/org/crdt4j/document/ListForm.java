@@ -55,10 +55,10 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
     }
 
     @Override
-    public Read read(Function<Kind, List<Object>> fields, String name, int depth) {
+    public Read read(Function<Kind, List<Object>> fields, @Nullable Document document, String name, int depth) {
         ItemForm form = items();
         List<Object> lists = fields.apply(Kind.DOCUMENT);
-        Optional<List<?>> values = wholeValues(fields, name, depth);
+        Optional<List<?>> values = wholeValues(fields, document, name, depth);
         if (lists.isEmpty()) {
             return Read.of(values);
         }
@@ -103,7 +103,8 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         return items;
     }
 
-    private Optional<List<?>> wholeValues(Function<Kind, List<Object>> fields, String name, int depth) {
+    private Optional<List<?>> wholeValues(
+            Function<Kind, List<Object>> fields, @Nullable Document document, String name, int depth) {
         for (Kind kind : FORMER_KINDS) {
             List<Object> stored = fields.apply(kind);
             if (!stored.isEmpty()) {
@@ -112,7 +113,9 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
                         "is stored as a " + kind
                                 + " in a document, so its items there merge as whole values: call convert() of"
                                 + " its RecordList at one replica, once no older version of the record writes it");
-                Object shown = formerForm(kind).valueOfAll(stored, name, depth).orNull();
+                Object shown = formerForm(kind)
+                        .valueOfAll(stored, document, name, depth)
+                        .orNull();
                 if (!(shown instanceof List<?> values) || values.size() < sizeOf(stored.get(0))) {
                     throw new IncompatibleTypeException(
                             "the field " + name + " holds items as whole values that cannot be" + " read here: keep "
@@ -186,6 +189,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         Place first = places.get(0);
         Read read = read(
                 kind -> Place.liveAt(places, kind),
+                first.document(),
                 first.toString(),
                 first.names().size());
         return Objects.requireNonNullElse(read.orNull(), List.of());

@@ -10,17 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.crdt4j.internal.ChangesInPlace;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.Mutability;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
-import org.crdt4j.internal.ValueCopier;
-import org.crdt4j.internal.ValueCopier.Mode;
+import org.crdt4j.internal.Registrations;
+import org.crdt4j.internal.Twins;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a write see what the application has changed in place. A write compares two records, so it would miss a change of a part that both
- * share. Unlike {@link ValueCopier}, this class skips the components that are known to have no mutable part.
+ * Prepares the earlier record of a write, so that the write sees what the application has changed in place, see {@link Twins}. It follows the
+ * policy of a record to skip the components that have no mutable part, and allocates nothing for those that stay as they are.
  */
 @SuppressWarnings("ReferenceEquality") // a part is copied only if one of its own parts is
 final class MutableRecords {
@@ -28,17 +29,20 @@ final class MutableRecords {
     /** The record before and after the function of an update. They are one object if it has returned its argument unchanged. */
     record Update(Object before, Object after) {}
 
-    private final Mode mode;
+    /* finds the changed twins; null to copy the mutable parts that are no twins */
+    private final @Nullable ChangesInPlace changes;
 
-    private MutableRecords(Mode mode) {
-        this.mode = mode;
+    private MutableRecords(@Nullable ChangesInPlace changes) {
+        this.changes = changes;
     }
 
     /** Reads a record with the content that is stored, even if the application has changed the result of an earlier read. */
     static Read readStored(Document document, Policy<?> policy, Supplier<Read> reader) {
         Read read = reader.get();
         Object record = read.orNull();
-        if (!policy.hasTwins() || (record != null && restored(document, policy, record, Mode.AS_READ) == record)) {
+        if (!policy.hasTwins()
+                || (record != null
+                        && undone(document, policy, record, ChangesInPlace.sinceRead(classesOf(document))) == record)) {
             return read;
         }
         document.keptReads().clear();
@@ -47,49 +51,66 @@ final class MutableRecords {
 
     /** Applies the function of an update to a result of {@link #readStored}. */
     static Update update(Document document, Policy<?> policy, Object read, UnaryOperator<Object> change) {
-        Object argument = new MutableRecords(Mode.COPY_EXCEPT_TWINS).copyOf(policy, read);
+        Object argument = policy.hasMutableRecords() ? new MutableRecords(null).copyOf(policy, read) : read;
         Object before;
         Object after;
         try {
             after = change.apply(argument);
         } finally {
-            before = restored(document, policy, read, Mode.AS_READ);
+            before = policy.hasTwins()
+                    ? undone(document, policy, read, ChangesInPlace.byUpdate(classesOf(document)))
+                    : read;
         }
         return new Update(before, after == argument && Contents.areSame(before, after) ? before : after);
     }
 
-    /** Returns a record of the application without the changes in place that it has not written yet. */
-    static Object asLastStored(Document document, Policy<?> policy, Object record) {
-        return restored(document, policy, record, Mode.AS_LAST_STORED);
+    /**
+     * Returns a record of the application without the changes in place that a document has not stored yet.
+     *
+     * @param present reads the record of the document, or gives null
+     */
+    static Object asLastStored(Document document, Policy<?> policy, Object record, Supplier<@Nullable Object> present) {
+        if (!policy.hasTwins()) {
+            return record;
+        }
+        return undone(
+                document, policy, record, ChangesInPlace.unsavedIn(document.twins(), present, classesOf(document)));
     }
 
-    /* The kept records contain the changed twins too, and the write may fail. */
-    private static Object restored(Document document, Policy<?> policy, Object record, Mode mode) {
-        Object restored = new MutableRecords(mode).copyOf(policy, record);
-        if (restored != record) {
+    private static Registrations classesOf(Document document) {
+        return document.declaredChanges().registrations();
+    }
+
+    /* The kept records may contain the changed twins too. */
+    private static Object undone(Document document, Policy<?> policy, Object record, ChangesInPlace changes) {
+        Object undone = new MutableRecords(changes).copyOf(policy, record);
+        if (undone != record) {
             document.keptReads().clear();
         }
-        return restored;
+        return undone;
     }
 
     private Object copyOf(Policy<?> policy, Object record) {
-        boolean mayDiffer = mode.restores() ? policy.hasTwins() : policy.hasMutableRecords();
-        return mayDiffer && policy.type().isInstance(record) ? copyOfComponents(policy, record) : record;
-    }
-
-    private Object copyOfComponents(Policy<?> policy, Object record) {
+        if (!policy.type().isInstance(record)) {
+            return record;
+        }
         RecordType description = RecordType.of(record.getClass());
-        List<Component> components = policy.components();
-        @Nullable Object[] values = new @Nullable Object[components.size()];
-        boolean needsCopy = false;
-        for (int index = 0; index < values.length; index++) {
-            RecordPart part = description.parts().get(index);
-            Object value = part.valueIn(record);
-            values[index] = value == null ? null : copyOf(components.get(index).field(), value);
-            needsCopy |= (part.isMutable() && !mode.restores()) || values[index] != value;
+        List<RecordPart> parts = description.parts();
+        @Nullable Object[] values = null;
+        for (int index = 0; index < parts.size(); index++) {
+            FieldForm field = policy.components().get(index).field();
+            Object value =
+                    changes == null || field.hasTwins() ? parts.get(index).valueIn(record) : null;
+            Object copy = value == null ? null : copyOf(field, value);
+            if (copy != value || (changes == null && parts.get(index).isMutable())) {
+                values = values != null
+                        ? values
+                        : parts.stream().map(part -> part.valueIn(record)).toArray();
+                values[index] = copy;
+            }
         }
         try {
-            return needsCopy ? description.construct(values) : record;
+            return values == null ? record : description.construct(values);
         } catch (InvocationTargetException thrown) {
             throw new IllegalStateException(
                     "the constructor of " + record.getClass().getName() + " refuses the components of an instance",
@@ -98,29 +119,26 @@ final class MutableRecords {
     }
 
     private Object copyOf(FieldForm field, Object value) {
-        if (mode.restores() && !field.hasTwins()) {
-            return value;
-        }
-        if (mode.restores() && (field.hasTwinsOfWholeValues() || value instanceof Optional)) {
-            return ValueCopier.copyOf(value, mode, field.form().changes().registrations());
+        if (changes != null && (field.hasTwinsOfWholeValues() || value instanceof Optional)) {
+            return copyOfWhole(field, value);
         }
         if (field.holdsRecord()
                 && field.compound() == null) { // a default may be mutable although no stored record has been
             return value instanceof Optional<?> optional
-                    ? optional.map(record -> copyOfComponents(field.nested(), record))
-                    : copyOfComponents(field.nested(), value);
+                    ? optional.map(record -> copyOf(field.nested(), record))
+                    : copyOf(field.nested(), value);
         }
         boolean isReadOnly =
                 field.kind() != Kind.REGISTER && Mutability.of(value).isReadOnlyContainer();
-        if (isReadOnly && !mode.restores() && !field.hasMutableValues()) {
+        if (isReadOnly && changes == null && !field.hasMutableValues()) {
             return value;
         }
         if (!isReadOnly || field.kind() != Kind.DOCUMENT) {
-            return ValueCopier.copyOf(value, mode, field.form().changes().registrations());
+            return copyOfWhole(field, value);
         }
         MapForm entries = field.entries();
         if (entries != null) {
-            return copyOf(entries.values(), (Map<?, ?>) value);
+            return copyOfEntries(entries.values(), (Map<?, ?>) value);
         }
 
         return field.compound() instanceof ListForm list
@@ -128,26 +146,40 @@ final class MutableRecords {
                 : copyOf(field.nested(), value);
     }
 
-    private Object copyOf(FieldForm values, Map<?, ?> map) {
-        Map<Object, Object> copy = null;
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
-            Object value = copyOf(values, entry.getValue());
-            if (value != entry.getValue()) {
-                copy = copy == null ? new LinkedHashMap<>(map) : copy;
-                copy.put(entry.getKey(), value);
+    private Object copyOfWhole(FieldForm field, Object value) {
+        return changes != null
+                ? changes.undone(value)
+                : Twins.withOthersCopied(value, field.form().changes().registrations());
+    }
+
+    /* The entry set of an unmodifiable map would wrap each entry. */
+    private Object copyOfEntries(FieldForm values, Map<?, ?> map) {
+        Map<Object, Object> replaced = new LinkedHashMap<>();
+        map.forEach((key, value) -> {
+            Object copy = value == null ? null : copyOf(values, value);
+            if (copy != value) {
+                replaced.put(key, copy);
             }
+        });
+        if (replaced.isEmpty()) {
+            return map;
         }
-        return copy == null ? map : Collections.unmodifiableMap(copy);
+        Map<Object, Object> copy = new LinkedHashMap<>(map);
+        copy.putAll(replaced);
+        return Collections.unmodifiableMap(copy);
     }
 
     private Object copyOfItems(Policy<?> policy, List<?> items) {
-        List<Object> copy = new ArrayList<>(items.size());
-        boolean differs = false;
+        List<Object> copy = null;
+        int index = 0;
         for (Object item : items) {
-            Object copied = copyOfComponents(policy, item);
-            differs |= copied != item;
-            copy.add(copied);
+            Object copied = copyOf(policy, item);
+            if (copied != item) {
+                copy = copy != null ? copy : new ArrayList<>(items);
+                copy.set(index, copied);
+            }
+            index++;
         }
-        return differs ? Collections.unmodifiableList(copy) : items;
+        return copy == null ? items : Collections.unmodifiableList(copy);
     }
 }

@@ -22,6 +22,7 @@ final class OutermostRecord {
         this.root = root;
         policy = root.bound(unbound);
         rule = new Remainders(policy);
+        root.dropOutdatedReads();
         if (!(root.keptReads().mapping() instanceof Policy<?> used)
                 || used.components().size() < policy.components().size()) {
             root.keptReads().setMapping(policy); // a class with fewer components may take a part for the whole record
@@ -37,6 +38,11 @@ final class OutermostRecord {
     /** Returns the record that a write starts from. */
     Read readStored() {
         return MutableRecords.readStored(root, policy, this::read);
+    }
+
+    /** Returns a record of the application without the changes in place that this document has not stored yet. */
+    Object asLastStored(Object record) {
+        return MutableRecords.asLastStored(root, policy, record, () -> read().orNull());
     }
 
     Optional<Object> find() {

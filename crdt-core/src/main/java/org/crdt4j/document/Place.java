@@ -18,7 +18,8 @@ import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
-import org.crdt4j.internal.ValueCopier;
+import org.crdt4j.internal.Mutability;
+import org.crdt4j.internal.StoredCopies;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
@@ -355,9 +356,13 @@ public final class Place {
     /* The application may change its value and then write it in a record. What comes from a record is a copy already. */
     private Object unshared(Object value) {
         Objects.requireNonNull(value, "value");
-        return isNamed
-                ? ValueCopier.toStore(value, false, document.declaredChanges().registrations())
-                : value;
+        if (!isNamed || Mutability.of(value) == Mutability.IMMUTABLE) {
+            return value;
+        }
+        StoredCopies copies = StoredCopies.forWrite(document::twins, false);
+        Object stored = copies.of(value, false, document.declaredChanges().registrations());
+        document.commit(copies);
+        return stored;
     }
 
     /* A clock that stands at the epoch, as in many tests, would give the time of initial values. */

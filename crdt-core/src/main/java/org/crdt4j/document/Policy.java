@@ -274,6 +274,7 @@ public final class Policy<R extends Record> {
             found = found.nested().named(name);
         }
         return document -> {
+            document.dropOutdatedReads();
             Policy<?> policy = document.bound(this);
             Object value = policy.valueAt(document, names);
             Map<Path, ?> hidden = HiddenParts.refusedIn(List.of(policy.named(names.get(0))), document);

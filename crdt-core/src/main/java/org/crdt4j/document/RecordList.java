@@ -48,6 +48,7 @@ public final class RecordList<I> {
      */
     public Optional<I> find(Object id) {
         String name = nameOf(id);
+        place.document().dropOutdatedReads();
         if (hasWholeValues()) {
             return Optional.ofNullable(
                     type.cast(items.byName(list.shownAt(List.of(place))).get(name)));

@@ -18,6 +18,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.internal.StoredCopies;
 import org.crdt4j.sequence.ItemSources;
 
 /**
@@ -29,14 +30,16 @@ final class StoredList {
     private static final int NEW = -1;
 
     private final ValueForm form;
+    private final StoredCopies copies;
     private final List<Object> shown = new ArrayList<>();
     private final List<Object> stored = new ArrayList<>();
 
     /* the hidden items, by the number of shown items before them */
     private final Map<Integer, List<Object>> hidden = new HashMap<>();
 
-    StoredList(Collection<?> items, ValueForm form, String where) {
+    StoredList(Collection<?> items, ValueForm form, String where, StoredCopies copies) {
         this.form = form;
+        this.copies = copies;
         for (Object item : items) {
             Optional<Object> one = form.shown(item, where);
             if (one.isPresent()) {
@@ -65,8 +68,9 @@ final class StoredList {
     }
 
     /** Returns a changed copy of an earlier list in stored form. Its unchanged items have the form that they have in that list. */
-    static List<Object> storedFormOf(List<?> changed, List<?> earlier, List<Object> earlierStored, ValueForm form) {
-        StoredList list = new StoredList(List.of(), form, "");
+    static List<Object> storedFormOf(
+            List<?> changed, List<?> earlier, List<Object> earlierStored, ValueForm form, StoredCopies copies) {
+        StoredList list = new StoredList(List.of(), form, "", copies);
         list.shown.addAll(earlier);
         list.stored.addAll(earlierStored);
         return list.storedFormOf(changed);
@@ -83,7 +87,7 @@ final class StoredList {
             }
         }
         Iterator<Object> written =
-                StoredParts.of(form, missingOf(stored, origins), added).iterator();
+                StoredParts.of(form, missingOf(stored, origins), added, copies).iterator();
         List<Object> result = new ArrayList<>(items.size());
         for (int origin : origins) {
             result.add(origin == NEW ? written.next() : stored.get(origin));

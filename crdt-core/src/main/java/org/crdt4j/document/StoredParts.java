@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.internal.StoredCopies;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +34,9 @@ final class StoredParts {
      *
      * @param replaced the stored values whose place they take
      */
-    static List<Object> of(ValueForm form, Collection<?> replaced, List<?> values) {
-        List<Object> stored = values.stream().map(form::stored).toList();
+    static List<Object> of(ValueForm form, Collection<?> replaced, List<?> values, StoredCopies copies) {
+        List<Object> stored =
+                values.stream().map(value -> form.stored(value, copies)).toList();
         if (!form.isConverted() || replaced.isEmpty() || values.stream().noneMatch(StoredPart::isContainer)) {
             return stored;
         }

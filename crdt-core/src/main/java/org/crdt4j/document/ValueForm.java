@@ -25,10 +25,12 @@ import org.crdt4j.internal.CollectionConverter;
 import org.crdt4j.internal.Conversion;
 import org.crdt4j.internal.Conversions;
 import org.crdt4j.internal.ForeignValue;
+import org.crdt4j.internal.Mutability;
 import org.crdt4j.internal.Shrinking;
 import org.crdt4j.internal.StorableTypes;
+import org.crdt4j.internal.StoredCopies;
+import org.crdt4j.internal.Twins;
 import org.crdt4j.internal.ValueCopier;
-import org.crdt4j.internal.ValueCopier.Mode;
 import org.crdt4j.platform.Exact;
 import org.jspecify.annotations.Nullable;
 
@@ -158,32 +160,48 @@ record ValueForm(
         return type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
     }
 
-    /** Returns a shown value, or a collection of them, in a form through which the application cannot change the document. */
-    Object unshared(Object shown) {
-        Object copy = ValueCopier.copyOf(shown, Mode.READ, changes.registrations());
-        @SuppressWarnings("ReferenceEquality") // an immutable value is not copied
-        boolean isMutable = copy != shown;
-        if (isMutable && !hasTwins.get()) {
+    /**
+     * Returns a shown value, or a collection of them, in a form through which the application cannot change the document.
+     *
+     * @param document the one that is read; null for the default of an absent one
+     */
+    @SuppressWarnings("ReferenceEquality") // an immutable value is not copied
+    Object unshared(Object shown, @Nullable Document document) {
+        if (Mutability.of(shown) == Mutability.IMMUTABLE) {
+            return shown;
+        }
+        Object copy =
+                Twins.shown(shown, document == null ? () -> new Twins(null) : document::twins, changes.registrations());
+        if (copy != shown && !hasTwins.get()) {
             hasTwins.set(true);
+        }
+        if (copy != shown && document != null) {
+            document.countTwins(copy);
         }
         return copy;
     }
 
     /** Like {@link #unshared}, for a default, whose twin the documents must not share either. */
-    Object unsharedDefault(Object value) {
-        return unshared(ValueCopier.copyOf(value, Mode.COPY, changes.registrations()));
+    Object unsharedDefault(Object value, List<Document> documents) {
+        return unshared(
+                ValueCopier.copyOf(value, changes.registrations()), documents.isEmpty() ? null : documents.get(0));
     }
 
     /** Like {@link #stored}, for the element of a set, which has to be found again by its {@code equals}. */
-    Object storedElement(@Nullable Object value) {
-        Object stored = stored(value);
+    Object storedElement(@Nullable Object value, StoredCopies copies) {
+        Object stored = stored(value, copies);
         boolean isOnlyCopied =
                 value != null && conversion == null && element == null && stored.getClass() == value.getClass();
         return isOnlyCopied ? ValueCopier.asKey(Objects.requireNonNull(value), stored) : stored;
     }
 
-    /** Returns the stored form of a value, which later changes of that value do not reach. */
+    /** Returns the stored form of a value that is only compared or turned into a name. */
     Object stored(@Nullable Object value) {
+        return stored(value, StoredCopies.forTrial());
+    }
+
+    /** Returns the stored form of a value, which later changes of that value do not reach. */
+    Object stored(@Nullable Object value, StoredCopies copies) {
         if (value == null) {
             throw new IllegalArgumentException("a list or a set in a record has a null: leave it out");
         }
@@ -197,10 +215,10 @@ record ValueForm(
         }
         if (element == null) {
             Object converted = conversion == null ? value : conversion.stored(value, changes.registrations());
-            return ValueCopier.toStore(converted, !collections.isNeeded(), changes.registrations());
+            return copies.of(converted, !collections.isNeeded(), changes.registrations());
         }
         Collection<Object> stored = value instanceof Set ? new LinkedHashSet<>() : new ArrayList<>();
-        ((Collection<?>) value).forEach(part -> stored.add(element.stored(part)));
+        ((Collection<?>) value).forEach(part -> stored.add(element.stored(part, copies)));
         return value instanceof Set
                 ? Collections.unmodifiableSet((Set<?>) stored)
                 : Collections.unmodifiableList((List<?>) stored);

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.internal.StoredCopies;
 import org.crdt4j.map.KeyStore;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ final class WritePlan {
     final Purpose purpose;
     final Additions additions;
     final MovedItems movedItems;
+    final StoredCopies copies;
     private final List<Step> steps = new ArrayList<>();
     private final @Nullable WritePlan enclosing;
 
@@ -58,6 +60,13 @@ final class WritePlan {
         this.enclosing = enclosing;
         additions = enclosing == null ? new Additions() : enclosing.additions;
         movedItems = enclosing == null ? new MovedItems() : enclosing.movedItems;
+        copies = enclosing == null ? copiesFor(root, purpose) : enclosing.copies;
+    }
+
+    private static StoredCopies copiesFor(Document root, Purpose purpose) {
+        return purpose == Purpose.TRIAL
+                ? StoredCopies.forTrial()
+                : StoredCopies.forWrite(root::twins, purpose == Purpose.CHANGE || purpose == Purpose.LATE_CHANGE);
     }
 
     /** Returns an empty plan for a part of this write. */
@@ -149,6 +158,9 @@ final class WritePlan {
 
     /** Makes the edits, and returns one delta of them. */
     Causal<DotMap<Field, KeyStore<FieldStore>>> run() {
-        return root.inOneWrite(additions, () -> steps.forEach(step -> step.edit.run()));
+        Causal<DotMap<Field, KeyStore<FieldStore>>> delta =
+                root.inOneWrite(additions, () -> steps.forEach(step -> step.edit.run()));
+        root.commit(copies);
+        return delta;
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.RandomAccess;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,17 +43,25 @@ public final class Contents {
     private static final Set<Class<?>> SHOWN_BY_TEXT =
             Set.of(StringBuilder.class, AtomicBoolean.class, AtomicInteger.class, AtomicLong.class);
 
-    /** The readers of the parts of a class, and whether these are all of its state. A container is compared by element. */
-    private record Parts(List<Function<Object, @Nullable Object>> readers, boolean areAll, boolean isContainer) {}
+    /**
+     * The readers of the parts of a class, and whether these are all of its state. A container is compared by element.
+     *
+     * @param fields those of a bean or a record of the application; null for other classes
+     */
+    private record Parts(
+            List<Function<Object, @Nullable Object>> readers,
+            boolean areAll,
+            boolean isContainer,
+            @Nullable InstanceFields fields) {}
 
-    private static final Parts OPAQUE = new Parts(List.of(), false, false);
-    private static final Parts CONTAINER = new Parts(List.of(), false, true);
+    private static final Parts OPAQUE = new Parts(List.of(), false, false, null);
+    private static final Parts CONTAINER = new Parts(List.of(), false, true, null);
 
     private static final PerClass<Parts> PARTS = new PerClass<>() {
         @Override
         protected Parts computeValue(Class<?> type) {
             if (SHOWN_BY_TEXT.contains(type)) {
-                return new Parts(List.of(Object::toString), true, false);
+                return new Parts(List.of(Object::toString), true, false, null);
             }
             if (type.isArray() || Enum.class.isAssignableFrom(type) || Reflection.isOfPlatform(type)) {
                 return isContainer(type) ? CONTAINER : OPAQUE;
@@ -68,7 +77,7 @@ public final class Contents {
     private record Key(@Nullable Object value, int depth) {
         @Override
         public boolean equals(Object other) {
-            return other instanceof Key key && areSame(value, key.value, depth);
+            return other instanceof Key key && areSame(value, key.value, depth, null);
         }
 
         @Override
@@ -81,7 +90,7 @@ public final class Contents {
 
     /** Returns whether two values have the same content. */
     public static boolean areSame(@Nullable Object one, @Nullable Object other) {
-        return areSame(one, other, 0);
+        return areSame(one, other, 0, null);
     }
 
     /** Returns a key for a hash table, which equals the keys of the values with the same content. */
@@ -137,7 +146,28 @@ public final class Contents {
         return container instanceof Collection<?> elements ? elements : List.of();
     }
 
-    private static boolean areSame(@Nullable Object one, @Nullable Object other, int depth) {
+    /** Returns the elements, entries, components or fields of a value. An opaque value and an array of primitives have none. */
+    static Collection<?> piecesOf(Object value) {
+        Parts parts = PARTS.get(value.getClass());
+        if (parts.isContainer) {
+            return elementsOf(value);
+        }
+        List<@Nullable Object> pieces = new ArrayList<>(parts.readers.size());
+        parts.readers.forEach(reader -> pieces.add(reader.apply(value)));
+        return pieces;
+    }
+
+    /** Returns whether only its {@code equals} can compare a value. */
+    static boolean isOpaque(Object value) {
+        return PARTS.get(value.getClass()) == OPAQUE;
+    }
+
+    static boolean areSameInAnyOrder(Collection<?> one, Collection<?> other) {
+        return one.size() == other.size() && countsOf(one, 0).equals(countsOf(other, 0));
+    }
+
+    /** Compares two values. If edits are given, the first value is a stored one, and they compare the objects of the application. */
+    static boolean areSame(@Nullable Object one, @Nullable Object other, int depth, @Nullable Edits edits) {
         if (one == other || one == null || other == null || depth > MAX_DEPTH) {
             return one == other;
         }
@@ -148,56 +178,80 @@ public final class Contents {
         }
         Parts parts = PARTS.get(one.getClass());
         if (parts.isContainer) {
-            return haveSameElements(one, other, depth + 1);
+            return haveSameElements(one, other, depth + 1, edits);
         }
         if (parts == OPAQUE || one.getClass() != other.getClass()) {
             return parts == OPAQUE && one.equals(other);
         }
+        if (edits != null && parts.fields != null) {
+            return edits.isUnedited(one, other, parts.fields, depth + 1);
+        }
         for (int index = 0; index < parts.readers.size(); index++) {
             Function<Object, @Nullable Object> reader = parts.readers.get(index);
-            if (!areSame(reader.apply(one), reader.apply(other), depth + 1)) {
+            if (!areSame(reader.apply(one), reader.apply(other), depth + 1, edits)) {
                 return false;
             }
         }
         return parts.areAll
                 || one.equals(other)
-                || InstanceFields.of(one.getClass()).needOnlyStoredFields(one, other);
+                || (parts.fields != null && parts.fields.areAll() && parts.fields.shareUnstoredFields(one, other));
     }
 
     private static boolean isContainer(Class<?> type) {
         return type == Optional.class || type.isArray() || CollectionClasses.isContainer(type);
     }
 
-    private static boolean haveSameElements(Object one, Object other, int depth) {
+    private static boolean haveSameElements(Object one, Object other, int depth, @Nullable Edits edits) {
         if (one instanceof Optional<?> first) {
-            return other instanceof Optional<?> second && areSame(first.orElse(null), second.orElse(null), depth);
+            return other instanceof Optional<?> second
+                    && areSame(first.orElse(null), second.orElse(null), depth, edits);
         }
         if (one instanceof Collection<?> first) {
             return other instanceof Collection<?> second
                     && (first.getClass() == second.getClass() || (first instanceof Set) == (second instanceof Set))
                     && first.size() == second.size()
                     && (first.isEmpty()
-                            || areInSameOrder(first, second, depth)
+                            || areInSameOrder(first, second, depth, edits)
                             || (first instanceof Set && countsOf(first, depth).equals(countsOf(second, depth))));
         }
         if (one instanceof Map<?, ?> first) {
-            return other instanceof Map<?, ?> second && haveSameEntries(first, second, depth);
+            return other instanceof Map<?, ?> second && haveSameEntries(first, second, depth, edits);
         }
         if (one instanceof Map.Entry<?, ?> first) {
             return other instanceof Map.Entry<?, ?> second
-                    && areSame(first.getKey(), second.getKey(), depth)
-                    && areSame(first.getValue(), second.getValue(), depth);
+                    && areSame(first.getKey(), second.getKey(), depth, edits)
+                    && areSame(first.getValue(), second.getValue(), depth, edits);
         }
         if (one instanceof Object[] first && other instanceof Object[] second) {
-            return first.length == second.length && areInSameOrder(Arrays.asList(first), Arrays.asList(second), depth);
+            boolean isSame = first.length == second.length;
+            for (int index = 0; isSame && index < first.length; index++) {
+                isSame = areSame(first[index], second[index], depth, edits);
+            }
+            return isSame;
         }
         return Objects.deepEquals(one, other);
     }
 
-    private static boolean areInSameOrder(Collection<?> one, Collection<?> other, int depth) {
+    private static boolean areInSameOrder(Collection<?> one, Collection<?> other, int depth, @Nullable Edits edits) {
+        if (one instanceof List<?> first
+                && other instanceof List<?> second
+                && one instanceof RandomAccess
+                && other instanceof RandomAccess) {
+            return areInSameOrder(first, second, first.size(), depth, edits);
+        }
         Iterator<?> others = other.iterator();
         for (Object element : one) {
-            if (!areSame(element, others.next(), depth)) {
+            if (!areSame(element, others.next(), depth, edits)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /* Each write compares all beans, so their lists are compared without iterators. */
+    private static boolean areInSameOrder(List<?> one, List<?> other, int size, int depth, @Nullable Edits edits) {
+        for (int index = 0; index < size; index++) {
+            if (!areSame(one.get(index), other.get(index), depth, edits)) {
                 return false;
             }
         }
@@ -210,14 +264,15 @@ public final class Contents {
         return counts;
     }
 
-    private static boolean haveSameEntries(Map<?, ?> one, Map<?, ?> other, int depth) {
-        if (one.size() != other.size()) {
-            return false;
+    private static boolean haveSameEntries(Map<?, ?> one, Map<?, ?> other, int depth, @Nullable Edits edits) {
+        if (one.size() != other.size() || one.isEmpty()) {
+            return one.size() == other.size();
         }
         try {
             for (Map.Entry<?, ?> entry : one.entrySet()) {
                 Object value = other.get(entry.getKey());
-                if (!areSame(entry.getValue(), value, depth) || (value == null && !other.containsKey(entry.getKey()))) {
+                if (!areSame(entry.getValue(), value, depth, edits)
+                        || (value == null && !other.containsKey(entry.getKey()))) {
                     return false;
                 }
             }
@@ -271,7 +326,8 @@ public final class Contents {
     private static Parts componentsOf(Class<?> type) {
         List<Function<Object, @Nullable Object>> readers = new ArrayList<>();
         RecordType.of(type).parts().forEach(part -> readers.add(part::valueIn));
-        return new Parts(readers, true, false);
+        InstanceFields fields = RecordType.isRecord(type) ? InstanceFields.of(type) : null;
+        return new Parts(readers, true, false, fields != null && fields.areAll() ? fields : null);
     }
 
     private static Parts fieldsOf(Class<?> type) {
@@ -295,7 +351,9 @@ public final class Contents {
                 }
             }
         }
-        return readers.isEmpty() ? OPAQUE : new Parts(readers, areAll && each == Object.class, false);
+        return readers.isEmpty()
+                ? OPAQUE
+                : new Parts(readers, areAll && each == Object.class, false, InstanceFields.of(type));
     }
 
     /** Returns the fields of a class of the application that hold its content, made accessible. */

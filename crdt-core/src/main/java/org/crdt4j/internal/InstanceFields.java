@@ -7,7 +7,6 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.crdt4j.platform.PerClass;
 import org.crdt4j.platform.Reflection;
 import org.jspecify.annotations.Nullable;
@@ -77,16 +76,51 @@ record InstanceFields(
                 });
     }
 
-    /** Returns whether the stored fields decide the comparison of two instances. A twin that fills a transient cache has not changed. */
-    boolean needOnlyStoredFields(Object one, Object other) {
-        return areAll && ((!hasEquals && Twins.arePair(one, other)) || shareUnstoredFields(one, other));
+    /** Returns whether a transient or synthetic field of an instance refers to an object that may be mutable. */
+    boolean hasUnstoredReferenceIn(Object instance) {
+        for (int index = 0; index < unstored.size(); index++) {
+            Object value = Contents.valueOf(unstored.get(index), instance);
+            if (value != null && Mutability.of(value) != Mutability.IMMUTABLE) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    @SuppressWarnings("ReferenceEquality") // nothing is known about the content of such a field
-    private boolean shareUnstoredFields(Object one, Object other) {
-        return unstored.stream()
-                .allMatch(field -> field.getType().isPrimitive()
-                        ? Objects.equals(Contents.valueOf(field, one), Contents.valueOf(field, other))
-                        : Contents.valueOf(field, one) == Contents.valueOf(field, other));
+    /** Returns whether the stored fields of two instances have the same primitives and refer to the same objects. */
+    boolean haveSameValues(Object one, Object other) {
+        return haveSameValues(stored, one, other);
+    }
+
+    /** Like {@link #haveSameValues}, for the other fields, about whose content nothing is known. */
+    boolean shareUnstoredFields(Object one, Object other) {
+        return haveSameValues(unstored, one, other);
+    }
+
+    private static boolean haveSameValues(List<Field> fields, Object one, Object other) {
+        for (int index = 0; index < fields.size(); index++) {
+            if (!haveSameValue(fields.get(index), one, other)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Compares one field without boxing it, and without looking into an object. */
+    @SuppressWarnings("ReferenceEquality") // the callers look into objects
+    static boolean haveSameValue(Field field, Object one, Object other) {
+        Class<?> type = field.getType();
+        try {
+            if (!type.isPrimitive()) {
+                return field.get(one) == field.get(other);
+            } else if (type == boolean.class) {
+                return field.getBoolean(one) == field.getBoolean(other);
+            }
+            return (type == double.class || type == float.class)
+                    ? Double.compare(field.getDouble(one), field.getDouble(other)) == 0
+                    : field.getLong(one) == field.getLong(other);
+        } catch (IllegalAccessException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ public final class ReadOnlyMap<K extends @Nullable Object, V extends @Nullable O
     @Override
     public Set<Entry<K, V>> entrySet() {
         return Collections.unmodifiableMap(content).entrySet();
+    }
+
+    @Override
+    public void forEach(BiConsumer<? super K, ? super V> action) {
+        content.forEach(action);
     }
 
     @Override

@@ -32,6 +32,8 @@ public record RecordPart(
         boolean hasDefault,
         @Nullable InlineClasses inline) {
 
+    private static final Object[] NO_ARGUMENTS = {};
+
     /** What a type says about null. Java's types and Kotlin's type parameters say nothing. */
     public enum Nullness {
         UNSPECIFIED,
@@ -88,7 +90,7 @@ public record RecordPart(
     public @Nullable Object valueIn(Object instance) {
         try {
             return source instanceof Method accessor
-                    ? accessor.invoke(instance)
+                    ? accessor.invoke(instance, NO_ARGUMENTS)
                     : unwrapped(((Field) source).get(instance));
         } catch (InvocationTargetException thrown) {
             throw new IllegalArgumentException(

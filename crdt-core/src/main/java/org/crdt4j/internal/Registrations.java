@@ -20,6 +20,11 @@ public interface Registrations {
         return null;
     }
 
+    /** Returns what the custom codec of a value writes, or null if the value has no such codec. */
+    default @Nullable Object writtenByCustomCodec(Object value) {
+        return null;
+    }
+
     /** Gives a copy what the codec remembers about its original, such as the components of a later version. */
     default void copyNotes(Object original, Object copy) {}
 }

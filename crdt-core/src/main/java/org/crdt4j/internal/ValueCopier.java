@@ -14,25 +14,25 @@ import java.util.ConcurrentModificationException;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.crdt4j.platform.PerClass;
 import org.crdt4j.platform.Reflection;
+import org.crdt4j.serial.Blanks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the mutable parts of a value, so that a document and the application share none. A write finds changes by comparing values, and would
- * miss the change of a shared part. The application keeps seeing the same objects, see {@link Twins}.
+ * Copies the mutable parts of a value by their structure. A subclass can put something else in the place of a part, see {@link Twins}.
  *
  * <p>A value without mutable parts is returned as it is. So is one that cannot be copied with the same content: it may contain itself, lack a
  * constructor, or have one that alters its arguments. The codec decides whether such a value can be stored.
  */
 @SuppressWarnings("ReferenceEquality") // a part that needs no copy stays the same object
-public final class ValueCopier {
+public class ValueCopier {
 
     /** Ends the whole copy, since going on with the next part of a cycle would take exponential time. */
     private static final class TooDeep extends RuntimeException {
@@ -49,54 +49,38 @@ public final class ValueCopier {
         }
     };
 
-    /** Which parts are replaced, and by what. */
-    public enum Mode {
-        /** Each part that its owner can change is replaced by the original that a document holds for it. */
+    /** Says which records and collections are built again although none of their parts is replaced. */
+    enum Purpose {
+        /** Those that their owner can change, also through a view. */
         STORE,
-        /** Each mutable part is replaced by its twin. What was modifiable stays so. */
-        READ,
-        /** Each mutable part is replaced by a new copy. */
+        /** Those that are modifiable. They stay so. */
         COPY,
-        /** Each mutable part that is no twin is replaced by a new copy. */
-        COPY_EXCEPT_TWINS,
-        /** Each changed twin is replaced by its original. */
-        AS_READ,
-        /** Each changed twin is replaced by what was last stored for it. */
-        AS_LAST_STORED;
-
-        /** Returns whether only changed twins are replaced. */
-        public boolean restores() {
-            return this == AS_READ || this == AS_LAST_STORED;
-        }
+        /** Those that are modifiable, and beans with transient references, which the copy leaves out. */
+        CONTENT,
+        /** None. */
+        REPLACE
     }
 
-    private final Registrations classes;
-    private final Mode mode;
+    final Registrations classes;
+    private final Purpose purpose;
     private int depth;
     private int madeReadOnly;
 
-    private ValueCopier(Registrations classes, Mode mode) {
+    ValueCopier(Registrations classes, Purpose purpose) {
         this.classes = classes;
-        this.mode = mode;
+        this.purpose = purpose;
     }
 
-    /**
-     * Returns a value that the owner of the given one cannot change.
-     *
-     * @param isGeneral whether its declared type allows unmodifiable lists, sets and maps, which a read need not copy again
-     * @throws ConcurrentModificationException if another thread is changing it
-     */
-    public static Object toStore(Object value, boolean isGeneral, Registrations classes) {
+    /** Returns a value with a new copy of each mutable part, or the value itself if it has no such part. */
+    public static Object copyOf(Object value, Registrations classes) {
         return Mutability.of(value) == Mutability.IMMUTABLE
                 ? value
-                : new ValueCopier(classes, Mode.STORE).whole(value, isGeneral);
+                : new ValueCopier(classes, Purpose.COPY).whole(value, false);
     }
 
-    /** Returns a value with some parts replaced, or the value itself if it has no such part. */
-    public static Object copyOf(Object value, Mode mode, Registrations classes) {
-        return Mutability.of(value) == Mutability.IMMUTABLE
-                ? value
-                : new ValueCopier(classes, mode).whole(value, false);
+    /** Like {@link #copyOf}, for a copy that is only compared, and must not keep other objects alive. */
+    static Object contentOf(Object value, Registrations classes) {
+        return new ValueCopier(classes, Purpose.CONTENT).whole(value, false);
     }
 
     /** Returns the copy of a key or an element, or the original if a lookup would not find the copy. */
@@ -104,7 +88,26 @@ public final class ValueCopier {
         return copy == original || copy.equals(original) ? copy : original;
     }
 
-    private Object whole(Object value, boolean isGeneral) {
+    /**
+     * Returns what takes the place of a part that may be mutable. Here that is its copy.
+     *
+     * @param isGeneral whether its declared type allows unmodifiable lists, sets and maps
+     */
+    Object replacementOf(Object value, boolean isGeneral) throws ReflectiveOperationException {
+        return byClass(value, isGeneral);
+    }
+
+    /** Returns whether to take what a custom codec makes of a value, even if that differs from the value. */
+    boolean mustCopy(Object value) {
+        return false;
+    }
+
+    /** Returns how many collections have been replaced by unmodifiable ones so far. */
+    final int madeReadOnly() {
+        return madeReadOnly;
+    }
+
+    final Object whole(Object value, boolean isGeneral) {
         try {
             return copy(value, isGeneral);
         } catch (TooDeep cyclic) {
@@ -117,20 +120,18 @@ public final class ValueCopier {
     }
 
     private Object copy(Object value, boolean isGeneral) {
+        return copy(value, isGeneral, false);
+    }
+
+    /* The rows of an array are one value with it, so that a route of many points needs only one twin. */
+    private Object copy(Object value, boolean isGeneral, boolean isRow) {
         if (Mutability.of(value) == Mutability.IMMUTABLE) {
             return value;
         } else if (++depth > Contents.MAX_DEPTH) {
             throw new TooDeep();
         }
         try {
-            return switch (mode) {
-                case STORE -> stored(value, isGeneral);
-                case READ -> twin(value);
-                case COPY -> byClass(value, false);
-                case COPY_EXCEPT_TWINS -> Twins.originalOf(value) != null ? value : byClass(value, false);
-                case AS_READ -> restored(value, Twins.originalOf(value));
-                case AS_LAST_STORED -> restored(value, Twins.lastStoredOf(value));
-            };
+            return isRow ? byClass(value, false) : replacementOf(value, isGeneral);
         } catch (TooDeep | ConcurrentModificationException ofTheWhole) {
             throw ofTheWhole;
         } catch (ReflectiveOperationException | RuntimeException cannotBeCopied) {
@@ -140,59 +141,10 @@ public final class ValueCopier {
         }
     }
 
-    private Object stored(Object value, boolean isGeneral) throws ReflectiveOperationException {
-        Object known = isGeneral && ContainerCopies.hasGeneralForm(value) ? null : Twins.lastStoredOf(value);
-        if (known != null && Contents.areSame(value, known)) {
-            return known;
-        }
-        int earlier = madeReadOnly;
-        Object copy = byClass(value, isGeneral);
-        if (copy != value && madeReadOnly == earlier && !isOnlyHolder(value)) {
-            Twins.noteWritten(value, copy);
-        }
-        return copy;
-    }
-
-    private Object twin(Object original) throws ReflectiveOperationException {
-        Object known = Twins.twinOf(original);
-        if (known != null && isUnchanged(known, original)) {
-            return known;
-        }
-        Object copy = byClass(original, false);
-        if (copy != original && !isOnlyHolder(original)) {
-            Twins.noteRead(original, copy);
-        }
-        return copy;
-    }
-
-    private Object restored(Object value, @Nullable Object original) throws ReflectiveOperationException {
-        if (original != null) {
-            return isUnchanged(value, original) ? value : original;
-        }
-        boolean mayHoldTwins = value instanceof Optional
-                || CollectionClasses.isContainer(value.getClass())
-                || RecordType.describes(value.getClass());
-        return mayHoldTwins ? byClass(value, false) : value;
-    }
-
-    private static boolean isUnchanged(Object twin, Object original) {
-        try {
-            return Contents.areSame(twin, original);
-        } catch (ConcurrentModificationException
-                | NoSuchElementException beingChanged) { // by a thread that has written it earlier
-            return false;
-        }
-    }
-
-    /* Such a value needs no twin, as it equals every other that holds the same twins. */
-    private static boolean isOnlyHolder(Object value) {
-        return value instanceof Optional || Mutability.of(value).isReadOnlyContainer();
-    }
-
     /* A key that equals none of its copies is stored itself, so it has no earlier content. */
     private Object key(Object key, Object copy) {
-        if (mode.restores()) {
-            return copyOf(key, Mode.COPY, classes).equals(key) ? copy : key;
+        if (purpose == Purpose.REPLACE) {
+            return copyOf(key, classes).equals(key) ? copy : key;
         }
         return asKey(key, copy);
     }
@@ -215,7 +167,13 @@ public final class ValueCopier {
         System.arraycopy(array, 0, copy, 0, length);
         if (copy instanceof Object[] elements) {
             for (int index = 0; index < length; index++) {
-                Array.set(elements, index, part(elements[index], false));
+                Object element = elements[index];
+                if (element != null) {
+                    Array.set(
+                            elements,
+                            index,
+                            copy(element, false, element.getClass().isArray()));
+                }
             }
         }
         return length == 0 ? array : copy;
@@ -223,9 +181,9 @@ public final class ValueCopier {
 
     private Object ofContainer(Object container, boolean isGeneral) throws ReflectiveOperationException {
         Mutability mutability = Mutability.of(container);
-        boolean needsCopy = mode == Mode.STORE
+        boolean needsCopy = purpose == Purpose.STORE
                 ? mutability != Mutability.FIXED_ELEMENTS
-                : !mode.restores() && !mutability.isReadOnlyContainer();
+                : purpose != Purpose.REPLACE && !mutability.isReadOnlyContainer();
         @Nullable Object[] parts = ContainerCopies.partsOf(container);
         for (int index = 0; index < parts.length; index++) {
             Object part = parts[index];
@@ -274,10 +232,10 @@ public final class ValueCopier {
     private Object ofEntry(Map.Entry<?, ?> entry, boolean isGeneral) {
         Object key = part(entry.getKey(), isGeneral);
         Object content = part(entry.getValue(), isGeneral);
-        if (entry instanceof AbstractMap.SimpleEntry && !mode.restores()) {
+        if (entry instanceof AbstractMap.SimpleEntry && purpose != Purpose.REPLACE) {
             return new AbstractMap.SimpleEntry<>(key, content);
         }
-        boolean mayBeOfAMap = mode == Mode.STORE && !(entry instanceof AbstractMap.SimpleImmutableEntry);
+        boolean mayBeOfAMap = purpose == Purpose.STORE && !(entry instanceof AbstractMap.SimpleImmutableEntry);
         return mayBeOfAMap || key != entry.getKey() || content != entry.getValue()
                 ? new AbstractMap.SimpleImmutableEntry<>(key, content)
                 : entry;
@@ -292,7 +250,7 @@ public final class ValueCopier {
         for (int index = 0; index < values.length; index++) {
             Object value = parts.get(index).valueIn(record);
             values[index] = part(value, isGeneral && areGeneral.get(index));
-            needsCopy |= values[index] != value || (parts.get(index).isMutable() && !mode.restores());
+            needsCopy |= values[index] != value || (parts.get(index).isMutable() && purpose != Purpose.REPLACE);
         }
         if (!needsCopy) {
             return record;
@@ -306,7 +264,12 @@ public final class ValueCopier {
         if (description.isDataClass()) {
             copyPropertiesOfBody(parts, record, copy);
         }
-        return ifSame(record, copy);
+        for (int index = 0; index < values.length && purpose != Purpose.REPLACE; index++) {
+            if (!Contents.areSame(parts.get(index).valueIn(copy), values[index])) {
+                return record; // the constructor alters its arguments
+            }
+        }
+        return withNotesOf(record, copy);
     }
 
     /* These are stored if the data class is registered as a plain class. */
@@ -322,12 +285,15 @@ public final class ValueCopier {
 
     private Object ofObject(Object value) throws ReflectiveOperationException {
         InstanceFields fields = InstanceFields.of(value.getClass());
-        if (fields.areFinalAndImmutableIn(value)) {
+        boolean dropsReferences = purpose == Purpose.CONTENT && fields.hasUnstoredReferenceIn(value);
+        if (!dropsReferences && fields.areFinalAndImmutableIn(value)) {
             return value;
         }
         Object decoded = classes.copyByCustomCodec(value, written -> copy(written, false));
         if (decoded != null) {
-            return ifSame(value, decoded);
+            return decoded.getClass() == value.getClass() && (mustCopy(value) || isKeptByCodec(value, decoded))
+                    ? withNotesOf(value, decoded)
+                    : value;
         }
         Constructor<?> constructor = fields.constructor();
         if (constructor == null
@@ -335,8 +301,9 @@ public final class ValueCopier {
                 || (fields.replacesItself() && !classes.isRegistered(value.getClass()))) {
             return value;
         }
-        Object copy = constructor.newInstance();
-        boolean needsCopy = false;
+        Object blank = Blanks.of(value.getClass());
+        Object copy = blank != null ? blank : constructor.newInstance();
+        boolean needsCopy = dropsReferences;
         for (Field field : fields.stored()) {
             Object content = field.get(value);
             Object copied = part(content, false);
@@ -344,16 +311,20 @@ public final class ValueCopier {
             needsCopy |= copied != content || !Modifier.isFinal(field.getModifiers());
         }
         for (Field field : fields.unstored()) {
-            field.set(copy, field.get(value));
+            if (!dropsReferences || field.getType().isPrimitive()) {
+                field.set(copy, field.get(value));
+            }
         }
-        classes.copyNotes(value, copy);
-        return needsCopy ? copy : value;
+        return needsCopy ? withNotesOf(value, copy) : value;
     }
 
-    private Object ifSame(Object original, Object copy) {
-        if (copy.getClass() != original.getClass() || !(mode.restores() || Contents.areSame(original, copy))) {
-            return original;
-        }
+    /* A part may have been replaced by a twin or an original that differs from it by a cache. */
+    private boolean isKeptByCodec(Object value, Object decoded) {
+        return Contents.areSame(value, decoded)
+                || Contents.areSame(value, classes.copyByCustomCodec(value, UnaryOperator.identity()));
+    }
+
+    private Object withNotesOf(Object original, Object copy) {
         classes.copyNotes(original, copy);
         return copy;
     }

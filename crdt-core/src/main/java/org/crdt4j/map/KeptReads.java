@@ -7,10 +7,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.Pieces;
+import org.crdt4j.internal.Twins;
 import org.crdt4j.platform.ObjectSizes;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +71,10 @@ public final class KeptReads {
 
     private volatile @Nullable Object mapping;
 
+    /* the twins in the records of a document, and their version when the results were last known to be valid */
+    private volatile @Nullable Twins twins;
+    private volatile long versionOfTwins;
+
     KeptReads(ReplicaContext owner) {
         this.owner = owner;
     }
@@ -85,6 +92,41 @@ public final class KeptReads {
     /** Tells the replica that a result holds some new values. */
     public void count(long values) {
         owner.noteKeptBytes(HEAP_OF_A_VALUE * values);
+    }
+
+    /** Tells the replica that a result holds the twins in a value. */
+    public void countTwins(Object value) {
+        owner.noteTwinBytes(Pieces.heapOf(value));
+    }
+
+    /** Returns the twins of the document whose outermost record is read here. They stay when the results are freed. */
+    @SuppressWarnings("exports") // only this library calls it
+    public Twins twins() {
+        Twins known = twins;
+        return known != null ? known : createTwins();
+    }
+
+    private synchronized Twins createTwins() {
+        Twins known = twins != null ? twins : new Twins(owner.twinOwner());
+        twins = known;
+        return known;
+    }
+
+    /** Drops all results if a write, to any document, has found that one of their twins is changed. */
+    public void dropIfOutdated() {
+        Twins known = twins;
+        long present = known == null ? 0 : known.version();
+        if (present != versionOfTwins) {
+            clear();
+            versionOfTwins = present;
+        }
+    }
+
+    /** Returns a test of whether the present results are still free of changed twins, or null if they have no twins. It takes no lock. */
+    public @Nullable BooleanSupplier validity() {
+        Twins known = twins;
+        long valid = versionOfTwins;
+        return known == null ? null : () -> known.version() == valid;
     }
 
     /** Returns the number of small values that take as much heap as a text or a collection. */

@@ -353,6 +353,12 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return kept;
     }
 
+    /** Returns the kept reads of the outermost map that encloses this one and has its class, as do all maps in between. */
+    @InternalApi
+    protected final KeptReads outermostKeptReads() {
+        return outer != null && outer.getClass() == getClass() ? outer.outermostKeptReads() : keptReads();
+    }
+
     /** Lets this copy of an object use the kept reads of the original. */
     @InternalApi
     public final void shareKeptReads(NestingMap<?, ?, ?, ?, ?> original) {

@@ -11,6 +11,8 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.internal.RollbackActions;
 import org.crdt4j.internal.Tentative;
+import org.crdt4j.internal.TwinOwner;
+import org.jspecify.annotations.Nullable;
 
 /** The context of a child during one update: that of its map, and what to roll back if the update fails. Outside of an update it refuses changes. */
 final class UpdateContext extends RollbackActions implements ReplicaContext {
@@ -121,6 +123,16 @@ final class UpdateContext extends RollbackActions implements ReplicaContext {
     @Override
     public void noteUnopposedWrite(HybridTimestamp time) {
         root.noteUnopposedWrite(time);
+    }
+
+    @Override
+    public @Nullable TwinOwner twinOwner() {
+        return root.twinOwner();
+    }
+
+    @Override
+    public void noteTwinBytes(long bytes) {
+        root.noteTwinBytes(bytes);
     }
 
     @Override

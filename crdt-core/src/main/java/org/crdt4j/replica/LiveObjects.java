@@ -185,7 +185,12 @@ final class LiveObjects implements ObjectAccess {
             Object result = entry.hold(reader);
             if (query.isShareable(entry.crdt(), mapping)) {
                 entry.publish(new PublishedRecords(
-                        query, mapping, layouts, result, PublishedRecords.retained(entry.published())));
+                        query,
+                        mapping,
+                        layouts,
+                        result,
+                        query.validityOf(entry.crdt()),
+                        PublishedRecords.retained(entry.published())));
             }
             return result;
         });

@@ -2,6 +2,7 @@
 package org.crdt4j.replica;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.replica.store.Published;
 import org.jspecify.annotations.Nullable;
@@ -10,13 +11,16 @@ import org.jspecify.annotations.Nullable;
  * The latest results of queries of an unchanged document, as a short linked list.
  *
  * @param layouts the descriptions of classes that the replica had before the query; with a further one, a record may be read differently
+ * @param validity tells whether the result is still free of changed twins; null if it has no twins
  */
 record PublishedRecords(
         RecordQuery query,
         Object mapping,
         List<ClassLayout> layouts,
         Object result,
-        @Nullable PublishedRecords earlier) implements Published {
+        @Nullable BooleanSupplier validity,
+        @Nullable PublishedRecords earlier)
+        implements Published {
 
     /* enough for all queries with two classes */
     private static final int MAX_RESULTS = 5;
@@ -27,7 +31,7 @@ record PublishedRecords(
             @Nullable Published published, RecordQuery query, Object mapping, List<ClassLayout> layouts) {
         for (PublishedRecords each = first(published); each != null; each = each.earlier) {
             if (each.query == query && each.mapping == mapping && each.layouts == layouts) {
-                return each.result;
+                return each.validity == null || each.validity.getAsBoolean() ? each.result : null;
             }
         }
         return null;

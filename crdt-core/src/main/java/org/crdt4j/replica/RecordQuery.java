@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.util.function.BooleanSupplier;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.Policy;
+import org.jspecify.annotations.Nullable;
 
 /** The queries of a document whose results are {@linkplain PublishedRecords published}. A mapping is a class or a {@link Policy}. */
 enum RecordQuery {
@@ -20,6 +22,12 @@ enum RecordQuery {
             case FIND -> document.findAny((Class<?>) mapping);
             case EXISTS -> document.exists();
         };
+    }
+
+    /** Returns a test of whether the result that {@link #apply} has just returned is still free of changed twins; null if it has none. */
+    @Nullable
+    BooleanSupplier validityOf(Document document) {
+        return this == EXISTS ? null : document.keptReads().validity();
     }
 
     /** Returns whether all readers may get the result that {@link #apply} has just returned. */

@@ -27,6 +27,7 @@ import org.crdt4j.codec.ForeignClasses;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.internal.TwinOwner;
 import org.crdt4j.platform.Clocks;
 import org.crdt4j.replica.compaction.ForgetAfter;
 import org.crdt4j.replica.listen.Callbacks;
@@ -67,6 +68,7 @@ public final class ReplicaBuilder {
     private long forgetAfterMillis;
     private @Nullable ForeignClasses sharedClasses;
     private ClockWitness witness = ClockWitness.NONE;
+    private @Nullable TwinOwner sharedTwins;
 
     final List<Consumer<? super LateChange>> lateChangeListeners = new ArrayList<>(0);
     Role role = Role.INDEPENDENT;
@@ -353,7 +355,7 @@ public final class ReplicaBuilder {
     ReplicaSettings settings() {
         HybridClock clock = new HybridClock(time, maxSkew, HybridTimestamp.ZERO);
         clock.setWitness(witness);
-        return new ReplicaSettings(
+        ReplicaSettings settings = new ReplicaSettings(
                 codec,
                 clock,
                 ticker,
@@ -361,6 +363,7 @@ public final class ReplicaBuilder {
                 batchLimits,
                 clusterSecret,
                 sharedClasses != null ? sharedClasses : new ForeignClasses());
+        return sharedTwins == null ? settings : settings.withTwinsOf(sharedTwins);
     }
 
     Callbacks callbacks(BooleanSupplier isDurable) {
@@ -405,6 +408,11 @@ public final class ReplicaBuilder {
         @Override
         public void setForeignClasses(ForeignClasses classes) {
             sharedClasses = classes;
+        }
+
+        @Override
+        public void setTwinOwner(TwinOwner owner) {
+            sharedTwins = owner;
         }
 
         @Override

@@ -286,10 +286,16 @@ final class ReplicaWiring {
     }
 
     void close() {
-        lock.close(() -> {
-            upkeep.beforeClose();
-            waiters.wakeAll();
-            objects.closeListeners.close();
-        });
+        try {
+            lock.close(() -> {
+                upkeep.beforeClose();
+                waiters.wakeAll();
+                objects.closeListeners.close();
+            });
+        } finally {
+            if (state.settings().isOwnerOfTwins()) {
+                state.settings().twinOwner().release();
+            }
+        }
     }
 }

@@ -226,6 +226,7 @@ final class Engine {
                 storeAndStop();
             } finally {
                 closed.complete(null);
+                settings.twins().release();
             }
         } else if (closing != Thread.currentThread() && !spaces.isInCallback()) {
             closed.join(); // each wait of the first call has a limit

@@ -20,6 +20,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.host.HostedTwins;
 import org.crdt4j.spaces.client.Owner;
 import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.protocol.Secrets;
@@ -387,6 +388,7 @@ public final class SpacesBuilder {
                 history,
                 codec,
                 new ForeignClasses(),
+                new HostedTwins(),
                 new CopyOnWriteArrayList<>(configurations));
     }
 }

@@ -8,6 +8,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.RightsRule;
+import org.crdt4j.internal.TwinOwner;
 import org.crdt4j.map.NestingMap;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.compaction.TraceWarning;
@@ -40,14 +41,21 @@ public final class Housekeeping {
         return lock.reading(() -> HeapSize.of(state));
     }
 
-    /** Returns an estimate of the heap that reads of records have kept since the last call. */
+    /** Returns an estimate of the heap that reads of records have kept since the last call. It also frees the originals of collected twins. */
     public long takeKeptBytes() {
+        TwinOwner.dropUnused();
         return state.takeKeptBytes();
+    }
+
+    /** Returns the most heap that the copies of mutable values in the kept records take. */
+    public long twinBytes() {
+        return state.twinBytes();
     }
 
     /** Frees the records that reads have kept. Visits all objects, under the lock. */
     public void dropKeptReads() {
         lock.reading(() -> {
+            state.noteDroppedReads();
             state.objects().all().forEach(entry -> {
                 if (entry.crdt() instanceof NestingMap<?, ?, ?, ?, ?> map) {
                     map.dropKeptReads();

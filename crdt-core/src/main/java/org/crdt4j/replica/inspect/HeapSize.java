@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.internal.Twins;
 import org.crdt4j.map.KeptReads;
 import org.crdt4j.platform.ObjectSizes;
 import org.crdt4j.platform.PerClass;
@@ -123,8 +124,9 @@ public final class HeapSize {
         if (shape.kind == Kind.LEAF) {
             long content = contentOf(object);
             boolean isNew = content < COLLECTION ? !isRecent(object) : seen.add(object);
-            bytes += isNew ? shape.bytes + content : 0;
+            bytes += isNew ? shape.bytes + content + Twins.heapFor(object) : 0;
         } else if (shape.kind != Kind.SHARED && seen.add(object)) {
+            bytes += Twins.heapFor(object);
             open.push(object);
         }
     }

@@ -9,6 +9,7 @@ import org.crdt4j.causality.ClockWitness;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.ForeignClasses;
+import org.crdt4j.internal.TwinOwner;
 
 /** The settings of a builder that the API does not offer. */
 public interface BuilderParts {
@@ -26,6 +27,8 @@ public interface BuilderParts {
     void setRole(Role role);
 
     void setForeignClasses(ForeignClasses classes);
+
+    void setTwinOwner(TwinOwner owner);
 
     void setIdentities(Supplier<ReplicaId> identities);
 

@@ -15,6 +15,7 @@ import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.internal.Tentative;
+import org.crdt4j.internal.TwinOwner;
 import org.crdt4j.replica.message.BatchLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -166,6 +167,16 @@ public class ObjectContext implements ReplicaContext, Tentative {
     @Override
     public void noteUnopposedWrite(HybridTimestamp time) {
         hasLateChange |= state.forgotten().isAfter(time);
+    }
+
+    @Override
+    public TwinOwner twinOwner() {
+        return state.settings().twinOwner();
+    }
+
+    @Override
+    public void noteTwinBytes(long bytes) {
+        state.noteTwinBytes(bytes);
     }
 
     @Override

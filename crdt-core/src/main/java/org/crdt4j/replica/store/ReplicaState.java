@@ -31,6 +31,7 @@ public final class ReplicaState {
 
     private final ReplicaSettings settings;
     private volatile long keptBytes;
+    private volatile long twinBytes;
     private final LocalIdentity identity;
     private final ObjectStore objects;
     private final Visibility visibility;
@@ -131,6 +132,22 @@ public final class ReplicaState {
     /** Notes that a read has kept some bytes of heap. Any thread may call this. */
     synchronized void noteKeptBytes(long bytes) {
         keptBytes += bytes;
+    }
+
+    /** Like {@link #noteKeptBytes}, for the copies of mutable values. */
+    synchronized void noteTwinBytes(long bytes) {
+        keptBytes += bytes;
+        twinBytes += bytes;
+    }
+
+    /** Returns the most heap that the copies of mutable values in the kept reads take. Any thread may call this. */
+    public long twinBytes() {
+        return twinBytes;
+    }
+
+    /** Notes that all kept reads were dropped. */
+    public synchronized void noteDroppedReads() {
+        twinBytes = 0;
     }
 
     /** Returns the bytes that reads have kept since the last call. Any thread may call this. */

@@ -6,6 +6,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.crdt4j.replica.host.HostedTwins;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
@@ -90,6 +91,7 @@ public final class Upkeep {
     }
 
     private void maintainAll() {
+        HostedTwins.dropUnused();
         boolean isThorough = ++rounds % ROUNDS_TO_A_THOROUGH_ONE == 0;
         for (LoadedSpace loaded : cache.values()) {
             if (!loaded.isStale() && !loaded.hasStopped()) { // replacing it needs the store

@@ -13,6 +13,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.host.HostSettings;
+import org.crdt4j.replica.host.HostedTwins;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.memory.HeapBudget;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public record Settings(
         @Nullable Duration history,
         Codec codec,
         ForeignClasses foreignClasses,
+        HostedTwins twins,
         List<Consumer<ReplicaBuilder>> configurations) {
 
     /* by default, each replica would create a generator */
@@ -48,6 +50,7 @@ public record Settings(
         ReplicaBuilder builder = HostSettings.withIdentities(
                 Replica.builder(PrintableText.escape(space)).codec(codec), Settings::newIdentity);
         HostSettings.share(builder, foreignClasses);
+        twins.adopt(builder);
         builder.recentEventBytes(recentEventBytes);
         configurations.forEach(each -> each.accept(builder));
         return HostSettings.hosted(isClient ? HostSettings.ofClient(builder) : builder)

@@ -23,6 +23,8 @@ import org.apache.kafka.common.config.ConfigException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.platform.CarrierGate;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.host.HostedTwins;
 import org.crdt4j.spaces.cache.Cache;
 
 /** The clients and threads of an instance, which start and stop together. */
@@ -52,6 +54,7 @@ final class Engine {
     final TimedOpening timedOpening;
 
     private final KafkaObjectsBuilder builder;
+    private final HostedTwins twins = new HostedTwins();
     private final ShardOpener opener;
     private final Admin admin;
     private final Producer<byte[], byte[]> producer;
@@ -154,7 +157,9 @@ final class Engine {
     }
 
     private Replica open(int partition) {
-        Replica replica = builder.replica(layout.name() + "-" + partition).open();
+        ReplicaBuilder settings = builder.replica(layout.name() + "-" + partition);
+        twins.adopt(settings);
+        Replica replica = settings.open();
         replica.listenerCalls().forPeersBy(listeners); // so that a listener cannot block incoming changes
         return replica;
     }
@@ -258,6 +263,7 @@ final class Engine {
                 .allMatch(shard -> shard.isStale() || shard.outbox().isConfirmed());
         shards.all().forEach(shard -> shard.replica.close()); // also those in use, which ends the waits for tokens
         shards.close();
+        twins.release();
         listeners.shutdown();
         if (isInterrupted) {
             Thread.currentThread().interrupt();

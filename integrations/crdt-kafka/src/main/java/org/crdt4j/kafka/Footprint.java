@@ -56,10 +56,20 @@ final class Footprint {
 
     /** Adds the heap of the records that reads have kept. */
     void countKeptReads() {
-        long kept = budget.limitsHeap() ? housekeeping.takeKeptBytes() : 0;
-        if (kept > 0) {
+        long kept = housekeeping.takeKeptBytes();
+        if (kept > 0 && budget.limitsHeap()) {
             grow(kept);
         }
+    }
+
+    /** Returns the most heap that the copies of mutable values in the kept records take. */
+    long twinBytes() {
+        return housekeeping.twinBytes();
+    }
+
+    /** Frees the kept records. Takes the lock of the replica. */
+    void dropKeptReads() {
+        housekeeping.dropKeptReads();
     }
 
     private synchronized void grow(long keptBytes) {

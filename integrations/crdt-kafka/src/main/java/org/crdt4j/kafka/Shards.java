@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.host.HostedTwins;
 import org.crdt4j.spaces.cache.Cache;
 import org.jspecify.annotations.Nullable;
 
@@ -264,6 +265,23 @@ final class Shards {
         }
         measureHeap();
         cache.trim();
+        HostedTwins.dropUnused();
+        if (!budget.limitsHeap()) {
+            trimTwins();
+        }
+    }
+
+    /* The copies of mutable values get the room that the data leave. A read makes them again, so they never close a shard or refuse one. */
+    private void trimTwins() {
+        long room = Math.max(0, limits.bytes() - bytes());
+        for (Shard shard : all()) {
+            long taken = shard.footprint.twinBytes();
+            if (taken <= room) {
+                room -= taken;
+            } else {
+                ifOpen(shard.partition, open -> open.footprint.dropKeptReads());
+            }
+        }
     }
 
     private void measureHeap() {

@@ -23,11 +23,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.crdt4j.mutable.InPlaceModel;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.TakeResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a space and a shard have to do when they are loaded, kept, written as a snapshot and unloaded. Both are called a part here. */
 abstract class LifeCycleContract {
@@ -211,6 +215,41 @@ abstract class LifeCycleContract {
             for (int part = 0; part < PARTS; part++) {
                 assertEquals(ids.size(), pod.part(part).set("ids/" + part).size());
             }
+        }
+    }
+
+    @Test
+    void unloaded_whileFormsAreOpen_losesNoChangeInPlace() {
+        changeInPlace(0, 3, 1);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void unloaded_againAndAgain_losesNoChangeInPlace(int users) {
+        changeInPlace(users, users, 8);
+    }
+
+    private void changeInPlace(long seed, int users, int rounds) {
+        try (Pod pod = start("a", Duration.ofMillis(100), replica -> replica.codec(InPlaceModel.CODEC))) {
+            InPlaceModel.Host host = new InPlaceModel.Host() {
+                @Override
+                public ReplicaObjects objects() {
+                    return pod.part(0);
+                }
+
+                @Override
+                public void unload() {
+                    Await.equal(0, pod::loadedParts);
+                    System.gc();
+                }
+
+                @Override
+                public boolean staysOpen() {
+                    return true;
+                }
+            };
+            InPlaceModel.play(host, seed, users, rounds, 40);
         }
     }
 

@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.ReplicaObjects;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The life cycle of shards. */
 @Tag("slow")
@@ -39,6 +45,31 @@ final class ShardLifeCycleTest extends LifeCycleContract {
             builder.heap = 4 * settings.memory(); // the shards get a quarter of so small a heap
         }
         return new Instance(builder.open());
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Scan(byte[] pixels) {}
+
+    @Test
+    void arraysThatWereRead_countAgainstOpenBytes_andAreFreedBeforeAShardIsClosed() {
+        byte[] pixels = new byte[200_000];
+        new Random(1).nextBytes(pixels);
+        try (KafkaObjects objects =
+                SharedBroker.builder(name).shards(1).openBytes(500_000).open()) {
+            objects.document("first").write(new Scan(pixels.clone()));
+            Scan first = objects.document("first").read(Scan.class);
+            Shards shards = objects.engine().shards;
+            shards.trim();
+            assertSame(first, objects.document("first").read(Scan.class));
+
+            objects.document("second").write(new Scan(pixels));
+            assertArrayEquals(pixels, objects.document("second").read(Scan.class).pixels);
+            shards.trim();
+
+            assertEquals(0, shards.all().get(0).footprint.twinBytes());
+            assertEquals(first, objects.document("first").read(Scan.class));
+            assertEquals(1, shards.opened.get());
+        }
     }
 
     private record Instance(KafkaObjects objects) implements Pod {
