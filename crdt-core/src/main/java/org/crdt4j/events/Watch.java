@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import org.crdt4j.platform.RetryingLock;
@@ -74,11 +75,13 @@ final class Watch<W, T> {
         List<Watch<?, ?>> watches = table.local().watches;
         watches.add(watch);
         table.afterListeners(() -> watch.tell(false)); // the table may have changed before the subscription
-        return () -> {
+        /* The application may keep a closed subscription, which must not keep the data of an unloaded space. */
+        AtomicReference<Subscription> open = new AtomicReference<>(() -> {
             watch.isClosed = true;
             watches.remove(watch);
             changes.close();
-        };
+        });
+        return () -> Objects.requireNonNull(open.getAndSet(() -> {})).close();
     }
 
     /** Tells the listeners of a table what has become too old. */

@@ -19,6 +19,7 @@ import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.systems.FourSystems;
 import org.junit.jupiter.api.AfterEach;
@@ -89,12 +90,15 @@ final class LateEventsTest {
         Feed<String> feed = Feed.of(spaces.space(NAME), "feed", Lateness.of(Duration.ZERO), Duration.ofDays(1));
         feed.post("p", "x".repeat(100), now.get());
         WeakReference<String> value = new WeakReference<>(feed.newest(1).get(0).value());
+        Subscription closed = feed.onChange(change -> {});
+        closed.close();
         unload(spaces);
         Line.until(() -> {
             System.gc();
             return value.refersTo(null);
         });
         assertEquals("x".repeat(100), feed.newest(1).get(0).value());
+        closed.close();
     }
 
     @Test
