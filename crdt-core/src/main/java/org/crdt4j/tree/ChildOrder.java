@@ -44,26 +44,35 @@ final class ChildOrder<N, V> {
     }
 
     /**
-     * Adds the anchors of a list that are missing, each directly before its successor in the list, and the last one at the end.
+     * Adds the anchors of a list that are missing, each directly after its predecessor in the list, and the first one at the start.
      *
      * @param added gets the new anchors
      */
     void addAnchors(List<N> ids, List<N> added) {
-        PositionPath following = null;
-        for (int index = ids.size() - 1; index >= 0; index--) {
-            N id = ids.get(index);
+        PositionPath preceding = null;
+        for (N id : ids) {
             PositionPath label = labels.get(id);
             if (label == null) {
-                PositionPath preceding =
-                        following != null ? anchors.lowerKey(following) : anchors.isEmpty() ? null : anchors.lastKey();
-                label = PositionPath.between(
-                        preceding, following, new Dot(LABELLER, labels.size() + 1L), labels.size());
-                labels.put(id, label);
-                anchors.put(label, id);
+                label = addAnchor(id, preceding);
                 added.add(id);
             }
-            following = label;
+            preceding = label;
         }
+    }
+
+    /** Adds an anchor that is missing at the end. */
+    void appendAnchor(N id) {
+        addAnchor(id, anchors.isEmpty() ? null : anchors.lastKey());
+    }
+
+    private PositionPath addAnchor(N id, @Nullable PositionPath preceding) {
+        PositionPath first = anchors.isEmpty() ? null : anchors.firstKey();
+        PositionPath following = preceding == null ? first : anchors.higherKey(preceding);
+        PositionPath label =
+                PositionPath.between(preceding, following, new Dot(LABELLER, labels.size() + 1L), labels.size());
+        labels.put(id, label);
+        anchors.put(label, id);
+        return label;
     }
 
     void removeAnchors(List<N> ids) {

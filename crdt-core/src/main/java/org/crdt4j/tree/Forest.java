@@ -212,8 +212,11 @@ final class Forest<N, V> {
         if (isFirst || !anchors.isEmpty() || !ordered.hasAnchorOf(position)) {
             List<N> added = new ArrayList<>();
             ordered.addAnchors(anchors, added);
-            N anchor = position.anchor();
-            ordered.addAnchors(anchor == null ? List.of() : List.of(anchor), added);
+            if (!ordered.hasAnchorOf(position)) {
+                N anchor = Objects.requireNonNull(position.anchor());
+                ordered.appendAnchor(anchor);
+                added.add(anchor);
+            }
             step.anchoring = new Anchoring<>(isFirst, added);
         }
         SortKey<N> key = ordered.keyOf(position);

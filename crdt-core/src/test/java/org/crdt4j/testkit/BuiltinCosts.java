@@ -534,6 +534,7 @@ final class BuiltinCosts {
                         (tree, n) -> n == 0 ? tree.addTop(0) : tree.add(n, n % 2 == 1 ? 0 : n - 1))
                 .change("rename", (tree, n) -> tree.rename(n, "name"))
                 .change("move", (tree, n) -> tree.move(2 * n + 2, 0))
+                .change("addAfter", (tree, n) -> tree.addAfter(-1 - n, 2 * n + 2, "name"))
                 .change("remove", (tree, n) -> tree.remove(2 * n + 1))
                 .query("size", MovableTree::size);
     }

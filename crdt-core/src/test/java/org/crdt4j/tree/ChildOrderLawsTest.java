@@ -20,6 +20,9 @@ import org.crdt4j.op.OpReplica;
 /**
  * What users mean by an order, stated without positions. At one replica, the children behave like a list. After a merge, each user sees the nodes in
  * the order that they gave them, except for the nodes that another user has moved or removed. The children begin without positions.
+ *
+ * <p>The second law has a limit while there are no positions: if two users each remove one of two neighbours, nothing has the order of these, and a
+ * third user may rely on it. So until then either two users edit, or only one of three removes nodes. {@link OutlineTest} has that case.
  */
 final class ChildOrderLawsTest {
 
@@ -28,6 +31,9 @@ final class ChildOrderLawsTest {
         final OpReplica<MovableTree<String, String>, TreeOperation<String, String>> replica;
         final List<Tagged<TreeOperation<String, String>>> unsent = new ArrayList<>();
         List<String> list = new ArrayList<>();
+
+        /* whether operations are prepared without an identity, so that concurrent insertions at one place have equal paths */
+        boolean isAnonymous;
 
         User(int number, SplittableRandom random) {
             HybridClock clock = new HybridClock(() -> Instant.ofEpochMilli(1_000 + random.nextInt(1_000)));
@@ -39,21 +45,28 @@ final class ChildOrderLawsTest {
             list.add(id);
         }
 
-        void edit(String newId, SplittableRandom random) {
+        void edit(String newId, boolean mayRemove, SplittableRandom random) {
             int kind = list.isEmpty() ? 0 : random.nextInt(9);
             if (kind == 0) {
                 append(newId);
-            } else if (kind <= 2) {
+            } else if (kind <= 2 && mayRemove) {
                 String id = list.remove(random.nextInt(list.size()));
                 unsent.add(replica.update(tree -> tree.remove(id)));
             } else {
                 boolean isNew = kind % 2 == 0;
                 String id = isNew ? newId : list.remove(random.nextInt(list.size()));
                 int index = random.nextInt(list.size() + 1);
-                unsent.add(replica.update(tree -> put(tree, id, isNew, index, random.nextInt(3))));
+                unsent.add(replica.update(
+                        tree -> put(isAnonymous ? copyOf(tree) : tree, id, isNew, index, random.nextInt(3))));
                 list.add(index, id);
             }
             assertEquals(list, replica.object().tops());
+        }
+
+        private static MovableTree<String, String> copyOf(MovableTree<String, String> tree) {
+            MovableTree<String, String> copy = new MovableTree<>();
+            copy.join(tree.state());
+            return copy;
         }
 
         private TreeOperation<String, String> put(
@@ -71,17 +84,19 @@ final class ChildOrderLawsTest {
     void eachUser_keepsTheOrderThatTheyMade(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<User> users = List.of(new User(1, random), new User(2, random), new User(3, random));
-        if (random.nextBoolean()) { // concurrent insertions at one place then have equal paths
-            users.forEach(user -> user.replica.object().prepareAs(ReplicaId.of(7)));
-        }
+        boolean isAnonymous = random.nextBoolean();
+        users.forEach(user -> user.isAnonymous = isAnonymous);
         int ids = 0;
         for (int left = random.nextInt(8); left > 0; left--) {
             users.get(0).append("n" + ids++);
         }
         merge(users, random);
         for (int round = 0; round < 4; round++) {
+            boolean isOrdered = users.get(0).replica.object().forest().root().ordered != null;
+            int editing = isOrdered ? users.size() : 2 + random.nextInt(2);
             for (int left = random.nextInt(15); left > 0; left--) {
-                users.get(random.nextInt(users.size())).edit("n" + ids++, random);
+                int user = random.nextInt(editing);
+                users.get(user).edit("n" + ids++, isOrdered || editing == 2 || user == 0, random);
             }
             merge(users, random);
         }

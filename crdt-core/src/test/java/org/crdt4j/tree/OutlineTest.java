@@ -101,6 +101,39 @@ final class OutlineTest {
     }
 
     @Test
+    void aLineAfterARemovedOne_staysBeforeWhatItsAuthorHasAppended() {
+        try (Replica eve = open(3, new InMemoryStorage())) {
+            ann.deltasSince(eve.version()).forEach(eve::receive);
+            edit(ann, tree -> tree.remove("c"));
+            edit(bob, tree -> tree.add("d", "plan"));
+            edit(eve, tree -> tree.addAfter("x", "a", ""));
+            edit(bob, tree -> tree.addAfter("y", "c", ""));
+            eve.deltasSince(ann.version()).forEach(ann::receive);
+            sync();
+            assertEquals("a x b y d", lines(ann));
+        }
+    }
+
+    /** The first two lists of anchors lack one line each, so neither says that b was before c. Eve has seen y before z. */
+    @Test
+    void ifTwoUsersRemoveNeighboursWithoutPositions_theLinesOfAThirdMayBeSwapped_inTheSameWayEverywhere() {
+        try (Replica eve = open(3, new InMemoryStorage())) {
+            ann.deltasSince(eve.version()).forEach(eve::receive);
+            edit(ann, tree -> tree.remove("c"));
+            edit(bob, tree -> tree.remove("b"));
+            edit(ann, tree -> tree.moveBefore("a", "a"));
+            edit(bob, tree -> tree.moveBefore("a", "a"));
+            edit(eve, tree -> tree.addAfter("y", "b", ""));
+            edit(eve, tree -> tree.addAfter("z", "c", ""));
+            eve.deltasSince(ann.version()).forEach(ann::receive);
+            sync();
+            ann.deltasSince(eve.version()).forEach(eve::receive);
+            assertEquals("a z y", lines(ann));
+            assertEquals("a z y", lines(eve));
+        }
+    }
+
+    @Test
     void ofConcurrentMovesOfALine_theLaterOneCounts() {
         edit(ann, tree -> tree.move("b", "plan", 0));
         edit(bob, tree -> tree.move("b", "plan", 2));

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.crdt4j.tree.TreeOperation.Move;
 import org.crdt4j.tree.TreeOperation.Rename;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +52,7 @@ final class Replay {
                     places.put(node, new Place(parent, name, old.since, old.position));
                 } else {
                     places.put(node, new Place(parent, name, made.stamp(), ChildPosition.ofAnchor(node)));
-                    addAnchors(parent, List.of(node));
+                    appendAnchor(parent, node);
                 }
             }
         } else if (old != null && operation instanceof Rename<String, String> rename) {
@@ -71,7 +70,7 @@ final class Replay {
         ChildPosition<String> position = move.position().by(stamp.dot());
         anchors.putIfAbsent(parent, new ArrayList<>(childrenOf(parent, byParent())));
         addAnchors(parent, move.anchors());
-        addAnchors(parent, Stream.ofNullable(position.anchor()).toList());
+        appendAnchor(parent, position.anchor());
         if (!isWithin(parent, move.node())) {
             Place old = places.get(move.node());
             places.put(
@@ -81,12 +80,17 @@ final class Replay {
 
     private void addAnchors(String parent, List<String> listed) {
         List<String> known = anchors.get(parent);
-        for (int index = listed.size() - 1; known != null && index >= 0; index--) {
+        for (int index = 0; index < listed.size(); index++) {
             if (!known.contains(listed.get(index))) {
-                known.add(
-                        index + 1 == listed.size() ? known.size() : known.indexOf(listed.get(index + 1)),
-                        listed.get(index));
+                known.add(index == 0 ? 0 : known.indexOf(listed.get(index - 1)) + 1, listed.get(index));
             }
+        }
+    }
+
+    private void appendAnchor(String parent, @Nullable String anchor) {
+        List<String> known = anchors.get(parent);
+        if (known != null && anchor != null && !known.contains(anchor)) {
+            known.add(anchor);
         }
     }
 
