@@ -7,7 +7,7 @@ import org.crdt4j.tree.MovableTree;
 public class Folders {
     public static void main(String[] arguments) {
         try (Replica replica = Replica.builder("ann").open()) {
-            // snippet: operations-object
+            // snippet: trees-replica
             var folders = replica.operations("folders", MovableTree.<String, String>type());
             folders.update(tree -> tree.addTop("f1", "Photos"));
             folders.update(tree -> tree.addTop("f2", "Holidays"));
