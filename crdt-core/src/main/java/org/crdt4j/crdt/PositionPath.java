@@ -3,6 +3,7 @@ package org.crdt4j.crdt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
@@ -20,23 +21,31 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public final class PositionPath implements Comparable<PositionPath> {
 
-    /* Two kinds of step keep paths short. No position ends in them: a step with the new event follows, which makes the position unique. They
+    /* Three kinds of step keep paths short. No position ends in them: a step with the new event follows, which makes the position unique. They
      * differ from the steps of a run only in how far their number is beyond their first event, so all versions order them alike.
      *
      * A lane is shared by replicas that take turns. Any of them may count its number up.
      *
      * A ladder belongs to the replica that began it, and has room between its numbers. No other replica chooses a number in it, so what the
-     * owner inserts between two neighbours stays together. */
+     * owner inserts between two neighbours stays together.
+     *
+     * A grid is for a gap that inserts on changing sides have divided many times. Each of them needs at least one more bit, whatever the
+     * format. All replicas divide the numbers of a grid, and so come close to that. See Cells for how their rows stay together. */
 
     private static final long LANE = 1L << 48;
     private static final long LADDER_FOOT = 1L << 60;
     private static final long LADDER_TOP = 1L << 62;
+    private static final long GRID = LADDER_TOP;
+
+    /* A grid takes more bytes than a run, so only paths beyond this length begin one. */
+    private static final int DEEP = 16;
 
     /* the usual distance between two numbers in a ladder, which can be halved this many times */
     private static final long RUNG = 1L << 32;
 
     /* A path below a neighbour is longer than the neighbour's, so paths would grow with every round of moves. Beyond these lengths the
-     * shortest path in the gap is taken instead. It may be interleaved with concurrent ones, so items in a row are allowed more. */
+     * shortest path in the gap is taken instead. It may be interleaved with concurrent ones, so items in a row are allowed more, beyond
+     * the steps that their neighbours share. */
     private static final int LONG = 2;
     private static final int LONG_IN_A_ROW = 64;
 
@@ -76,6 +85,19 @@ public final class PositionPath implements Comparable<PositionPath> {
             return isBeyondFirst(LADDER_FOOT, LADDER_TOP);
         }
 
+        boolean isGrid() {
+            return isBeyondFirst(GRID + 1, GRID + Cells.END - 1);
+        }
+
+        /** Returns the number of this step of a grid, as {@link Cells} counts. */
+        long cell() {
+            return number - first.counter() - GRID;
+        }
+
+        boolean isInRunOf(Step other) {
+            return right == other.right && first.equals(other.first);
+        }
+
         private boolean isBeyondFirst(long least, long most) {
             return first.counter() < LANE && number - first.counter() >= least && number - first.counter() <= most;
         }
@@ -107,16 +129,43 @@ public final class PositionPath implements Comparable<PositionPath> {
      */
     public static PositionPath between(
             @Nullable PositionPath left, @Nullable PositionPath right, Dot event, long previous) {
-        PositionPath found = attached(left, right, event);
         long latest = Math.max(ownNumber(left, event), ownNumber(right, event));
         boolean isInRow = latest >= 0 && previous - latest <= ROW;
-        boolean continuesRun = !found.last().first.equals(event);
-        if (found.path.size() <= (isInRow ? LONG_IN_A_ROW : LONG) || (isInRow && continuesRun)) {
-            return found;
+        PositionPath next = isInRow ? nextInGrid(left, right, event) : null;
+        if (next != null) {
+            return next;
         }
+        PositionPath found = attached(left, right, event);
+        int shared = sharedSteps(left, right);
+        boolean continuesRun = !found.last().first.equals(event);
+        if (isInRow ? !continuesRun && found.path.size() > shared + LONG_IN_A_ROW : found.path.size() > LONG) {
+            PositionPath shorter = shortest(left, right, found, event);
+            if (shorter != null) {
+                return shorter;
+            }
+        }
+        /* Inserts that have used up a grid without passing their other neighbour are all on one side, and need no further one. */
+        return found.path.size() <= DEEP || continuesRun || isAtEndOfGrid(left, shared) || isAtEndOfGrid(right, shared)
+                ? found
+                : found.inNewGrid(event);
+    }
+
+    /**
+     * Returns a position with another number in the earliest step that has room, or null if none is as short as one that was found. A deep
+     * one may have one step more, since a run leaves no room between its positions.
+     */
+    private static @Nullable PositionPath shortest(
+            @Nullable PositionPath left, @Nullable PositionPath right, PositionPath found, Dot event) {
         Step end = Step.of(found.last().right, event);
-        for (int depth = 0; depth + 2 <= found.path.size(); depth++) {
-            PositionPath shorter = left == null ? null : left.halfway(depth, true, right, end);
+        int most = found.path.size() > DEEP ? found.path.size() + 1 : found.path.size();
+        for (int depth = sharedSteps(left, right); depth + 2 <= most; depth++) {
+            boolean isGrid = right != null
+                    && depth < right.path.size()
+                    && right.path.get(depth).isGrid();
+            PositionPath shorter = right != null && isGrid ? right.halfway(depth, false, left, end) : null;
+            if (shorter == null && left != null) {
+                shorter = left.halfway(depth, true, right, end);
+            }
             if (shorter == null && right != null) {
                 shorter = right.halfway(depth, false, left, end);
             }
@@ -124,24 +173,118 @@ public final class PositionPath implements Comparable<PositionPath> {
                 return shorter;
             }
         }
-        return found;
+        return null;
+    }
+
+    /** Returns the number of first steps that two positions share. No other number in these steps lies between them. */
+    private static int sharedSteps(@Nullable PositionPath one, @Nullable PositionPath other) {
+        if (one == null || other == null) {
+            return 0;
+        }
+        int most = Math.min(one.path.size(), other.path.size());
+        int shared = 0;
+        while (shared < most && one.path.get(shared).equals(other.path.get(shared))) {
+            shared++;
+        }
+        return shared;
+    }
+
+    /** Returns whether a position is at one of the ends of a grid that lies beyond some shared steps. */
+    private static boolean isAtEndOfGrid(@Nullable PositionPath position, int shared) {
+        Step parent = position == null || position.path.size() - 2 < shared ? null : position.parent();
+        return parent != null && parent.isGrid() && Math.min(parent.cell(), Cells.END - parent.cell()) < Cells.MIN_GAP;
+    }
+
+    /** Replaces the steps that an event has begun below a neighbour by the centre of a new grid. */
+    private PositionPath inNewGrid(Dot event) {
+        Step parent = parent();
+        boolean beginsParent = parent != null && parent.first.equals(event);
+        boolean isRenumbered = parent != null && !beginsParent && (parent.isLane() || parent.isLadder());
+        return isRenumbered || event.counter() >= LANE
+                ? this
+                : branch(
+                        path.size() - (beginsParent ? 2 : 1),
+                        last().numbered(event.counter() + GRID + Cells.END / 2),
+                        last());
+    }
+
+    /** Returns a position in a grid beside this one. All replicas begin the same grid there, and its path does without the last step. */
+    private PositionPath inGridInPlaceOfLast(boolean right, Step end) {
+        int depth = path.size() - 1;
+        Dot first = last().first;
+        long cell = Cells.inMiddle(0, Cells.END, rankOf(end.first.replica(), depth));
+        return branch(depth, new Step(right, first, first.counter() + GRID + cell), end);
+    }
+
+    /** Continues a row beside the replica's latest position, if that is in a grid with room and in a cell of its own. */
+    private static @Nullable PositionPath nextInGrid(
+            @Nullable PositionPath left, @Nullable PositionPath right, Dot event) {
+        boolean isRight = ownNumber(left, event) > ownNumber(right, event);
+        PositionPath latest = Objects.requireNonNull(isRight ? left : right);
+        int depth = latest.path.size() - 2;
+        if (depth < 0 || !latest.path.get(depth).isGrid() || latest.rankOf(event.replica(), depth) == Cells.RANKS) {
+            return null;
+        }
+        PositionPath limit = isRight ? right : left;
+        long cell = Cells.beside(latest.path.get(depth).cell(), latest.boundInGrid(depth, isRight, limit));
+        return latest.inCell(depth, cell, Step.of(isRight, event));
+    }
+
+    /** Returns the cell up to which a grid of this position is free on one side. */
+    private long boundInGrid(int depth, boolean right, @Nullable PositionPath limit) {
+        Step own = path.get(depth);
+        Step other = stepBeside(depth, limit);
+        return other != null && other.isGrid() ? other.cell() : own.right == right ? Cells.END : 0;
+    }
+
+    private @Nullable PositionPath inCell(int depth, long cell, Step end) {
+        Step own = path.get(depth);
+        return cell == Cells.NONE ? null : branch(depth, own.numbered(own.first.counter() + GRID + cell), end);
+    }
+
+    /** Returns the rank of a replica among the latest authors of the steps up to a grid, which is the same for all positions in it. */
+    private int rankOf(ReplicaId replica, int depth) {
+        List<ReplicaId> authors = new ArrayList<>(Cells.RANKS);
+        for (int at = depth; at >= 0 && authors.size() < Cells.RANKS; at--) {
+            ReplicaId author = path.get(at).first.replica();
+            if (author.equals(replica)) {
+                return authors.size();
+            } else if (!authors.contains(author)) {
+                authors.add(author);
+            }
+        }
+        return Cells.RANKS;
+    }
+
+    /** Returns the step of another position that is in the same run as a step of this one; null if there is none. */
+    private @Nullable Step stepBeside(int depth, @Nullable PositionPath other) {
+        return other != null
+                        && other.path.size() > depth
+                        && other.path.get(depth).isInRunOf(path.get(depth))
+                        && sharedSteps(this, other) >= depth
+                ? other.path.get(depth)
+                : null;
     }
 
     /** Returns a position on one side of this one that has another number in one of its steps; null if the limit leaves no room there. */
     private @Nullable PositionPath halfway(int depth, boolean right, @Nullable PositionPath limit, Step end) {
         Step own = depth < path.size() ? path.get(depth) : null;
-        if (own == null || !own.isBeyondFirst(0, LANE - 1)) {
+        if (own != null && own.isGrid()) {
+            int rank = rankOf(end.first.replica(), depth);
+            return inCell(depth, Cells.inMiddle(own.cell(), boundInGrid(depth, right, limit), rank), end);
+        } else if (own == null || !own.isBeyondFirst(0, LANE - 1)) {
             return null;
+        } else if (depth >= DEEP && depth == path.size() - 1 && !isAtEndOfGrid(this, 0)) {
+            PositionPath inGrid = inGridInPlaceOfLast(right, end);
+            if (isBetween(inGrid, right, limit)) {
+                return inGrid;
+            }
         }
         long bound = own.right == right
                 ? Math.min(own.number + 2 * STRIDE, own.first.counter() + LANE)
                 : Math.max(own.number - 2 * STRIDE, own.first.counter());
-        Step other = limit == null || limit.path.size() <= depth ? null : limit.path.get(depth);
-        if (limit != null
-                && other != null
-                && other.right == own.right
-                && other.first.equals(own.first)
-                && limit.path.subList(0, depth).equals(path.subList(0, depth))) {
+        Step other = stepBeside(depth, limit);
+        if (other != null) {
             bound = Math.min(other.number, own.first.counter() + LANE);
         }
         long number = own.number + (bound - own.number) / 2;
@@ -221,7 +364,7 @@ public final class PositionPath implements Comparable<PositionPath> {
 
     /** Takes the next number in the outermost lane above this position that has room on one side; null if there is none. */
     private @Nullable PositionPath inLane(boolean right, @Nullable PositionPath limit, Dot event) {
-        for (int depth = 0; depth < path.size() - 1; depth++) {
+        for (int depth = sharedSteps(this, limit); depth < path.size() - 1; depth++) {
             Step step = path.get(depth);
             if (step.right == right && step.isLane()) {
                 PositionPath next = branch(depth, step.numbered(step.number + 1), Step.of(right, event));

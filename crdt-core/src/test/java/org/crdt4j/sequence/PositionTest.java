@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -18,6 +20,7 @@ import org.crdt4j.error.CorruptDataException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PositionTest {
@@ -123,16 +126,76 @@ class PositionTest {
         }
     }
 
-    @Test
-    void insertsOnARandomSideOfTheLatest_takeLessThanTwoBytesMoreEach() {
+    /* Events that are further apart make no row, as in a document. */
+    @ParameterizedTest
+    @CsvSource({"1, 1, 700", "2, 1, 1000", "5, 1, 1500", "1, 5, 400", "2, 5, 400", "50, 5, 550"})
+    void insertsOnARandomSideOfTheLatest_takeLittleMoreEach(int writers, int apart, int most) {
         SplittableRandom random = new SplittableRandom(1);
         List<Position> positions = new ArrayList<>();
         int index = 0;
         for (int number = 1; number <= 1_000; number++) {
-            insert(positions, index, event(1, number));
+            insert(positions, index, event(random.nextInt(writers), number * apart));
             index += random.nextInt(2);
         }
-        assertTrue(longest(positions) < 2_000, longest(positions) + " bytes");
+        assertTrue(longest(positions) < most, longest(positions) + " bytes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "1, 1", "3, 0", "3, 1"})
+    void insertsOnOneSide_stopGrowing_alsoInAGapThatWasDividedOften(int writers, int side) {
+        SplittableRandom random = new SplittableRandom(1);
+        List<Position> positions = new ArrayList<>();
+        int index = 0;
+        int number = 1;
+        for (; number <= 200; number++) {
+            insert(positions, index, event(random.nextInt(2), number));
+            index += random.nextInt(2);
+        }
+        int before = longest(positions);
+        for (; number <= 2_000; number++) {
+            insert(positions, index, event(number % writers, number));
+            index += side;
+        }
+        assertTrue(longest(positions) < before + 80, longest(positions) + " bytes after " + before);
+    }
+
+    @Test
+    void insertIntoAGapThatWasDividedOften_allocatesInProportionToItsPath() {
+        SplittableRandom random = new SplittableRandom(1);
+        List<Position> positions = new ArrayList<>();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int number = 1, index = 0; number <= 3_000; number++) {
+            insert(positions, index, event(random.nextInt(2), number));
+            index += random.nextInt(2);
+        }
+        long each = (threads.getCurrentThreadAllocatedBytes() - before) / 3_000;
+        assertTrue(each < 4_000, each + " bytes");
+    }
+
+    @Property(tries = 40)
+    void rowsAreNotMixed_inAGapThatWasDividedOften(@ForAll long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        List<Position> shared = new ArrayList<>();
+        int writers = 1 + random.nextInt(5);
+        int number = 0;
+        int gap = 0;
+        for (int left = 40 + random.nextInt(400); left > 0; left--) {
+            insert(shared, gap, event(random.nextInt(writers), ++number));
+            gap += random.nextInt(2);
+        }
+        List<List<Position>> blocks = new ArrayList<>();
+        for (int writer = 0; writer < 6; writer++) {
+            List<Position> own = new ArrayList<>(shared);
+            int way = random.nextInt(3);
+            int count = 1 + random.nextInt(90);
+            for (int done = 0, index = gap; done < count; done++) {
+                insert(own, index, event(writer, number + 1 + done));
+                index += way == 2 ? random.nextInt(2) : way;
+            }
+            blocks.add(own.subList(gap, gap + count));
+        }
+        assertNotMixed(blocks, seed);
     }
 
     @Property(tries = 300)
@@ -158,6 +221,10 @@ class PositionTest {
             }
             blocks.add(own.subList(gap, gap + count));
         }
+        assertNotMixed(blocks, seed);
+    }
+
+    private static void assertNotMixed(List<List<Position>> blocks, long seed) {
         List<Position> merged = blocks.stream().flatMap(List::stream).sorted().toList();
         for (List<Position> block : blocks) {
             int start = merged.indexOf(block.get(0));
@@ -168,7 +235,7 @@ class PositionTest {
     private static void insert(List<Position> positions, int index, Dot event) {
         Position left = at(positions, index - 1);
         Position right = at(positions, index);
-        Position made = between(left, right, event);
+        Position made = Position.between(left, right, event, event.counter() - 1);
         assertTrue((left == null || left.compareTo(made) < 0) && (right == null || made.compareTo(right) < 0));
         positions.add(index, made);
     }
