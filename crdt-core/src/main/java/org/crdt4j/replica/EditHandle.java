@@ -49,7 +49,8 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
 
     /**
      * Undoes the latest edit of this handle that still has an effect. Edits of other replicas and of other handles are kept, so give each
-     * user a separate handle. Typing a word is one edit, and so is an {@link #update}. The latest 100 edits are kept.
+     * user a separate handle. Each call that changes the object is one edit, also an {@link #update}. Only keystrokes join: a word that
+     * is typed character by character is one edit, and so are adjacent characters that are deleted one by one. The latest 100 edits are kept.
      *
      * @return whether there was something to undo
      */
@@ -64,6 +65,32 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
      */
     public final boolean redo() {
         return object.change(live -> history.canRedo() && !live.redo(history).isBottom());
+    }
+
+    /**
+     * Returns whether {@link #undo} would change the object now, as a menu needs to know. A change of another user can alter the answer.
+     *
+     * @return whether an edit of this handle still has an effect
+     */
+    public final boolean canUndo() {
+        return history.canUndo() && object.ask(history::canUndoIn);
+    }
+
+    /**
+     * Returns whether {@link #redo} would change the object now. A change of another user can alter the answer.
+     *
+     * @return whether there is something to redo
+     */
+    public final boolean canRedo() {
+        return history.canRedo() && object.ask(history::canRedoIn);
+    }
+
+    /**
+     * Ends the latest step of the undo history, so that the next keystroke is undone separately. An editor calls this after a pause, or when
+     * the caret is moved. It does not divide an {@link #update}.
+     */
+    public final void endStep() {
+        history.endStep();
     }
 
     /**

@@ -66,6 +66,21 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     }
 
     /**
+     * Replaces a range of a copy of the plain text, such as the content of an editor. Changes that others have made since are kept, also within
+     * the range. The new text gets its marks as in {@link #replace(int, int, CharSequence)}.
+     *
+     * @param copy the copy before the change, to which the indexes refer
+     * @param end the end of the range, exclusive
+     * @param text the replacement
+     * @throws IndexOutOfBoundsException if the range is invalid
+     * @throws IllegalArgumentException if one end is within a surrogate pair, or if the text contains half of one
+     */
+    public void replace(String copy, int start, int end, CharSequence text) {
+        String inserted = text.toString();
+        change(live -> live.replace(copy, start, end, inserted));
+    }
+
+    /**
      * Applies the changes that were made in a copy of the plain text, as {@link ReplicatedText#edit} does. Unchanged text keeps its marks.
      *
      * @param before the original copy

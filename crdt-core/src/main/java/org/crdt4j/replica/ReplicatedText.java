@@ -66,8 +66,24 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     }
 
     /**
+     * Replaces a range of a copy of the text, such as the content of an editor. Changes that others have made since are kept, also within
+     * the range.
+     *
+     * @param copy the copy before the change, to which the indexes refer
+     * @param end the end of the range, exclusive
+     * @param text the replacement
+     * @throws IndexOutOfBoundsException if the range is invalid
+     * @throws IllegalArgumentException if one end is within a surrogate pair, or if the text contains half of one
+     */
+    public void replace(String copy, int start, int end, CharSequence text) {
+        String inserted = text.toString();
+        change(live -> live.replace(copy, start, end, inserted));
+    }
+
+    /**
      * Applies the changes that were made in a copy of the text, for instance in a form. Changes that others have made since are kept.
-     * Applying the same pair twice inserts its new text twice.
+     * Applying the same pair twice inserts its new text twice. The place of a change is a guess, see {@link Text#edit}, so an editor that
+     * knows the range calls {@link #replace(String, int, int, CharSequence)}.
      *
      * @param before the original copy
      * @param after the changed copy

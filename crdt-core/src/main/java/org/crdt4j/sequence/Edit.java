@@ -25,19 +25,42 @@ final class Edit {
     private final int[] present;
     private final int[] places;
 
-    /* Whether an insert stays next to the unit before it, if others have inserted at the same place since. Otherwise the letters of two users
-     * who type there would alternate. In a list it comes after the other elements, which are older. */
-    private final boolean continues;
+    private final Precedence precedence;
 
-    /** Returns the edit that applies some changes of a copy to the current text. */
-    static Edit ofText(String copy, List<Differences.Hunk> hunks, String now) {
-        return new Edit(copy.length(), hunks, WordDifferences.between(copy, now), true);
+    /** Orders an insert and what others have inserted at the same place since. */
+    private interface Precedence {
+
+        /** Returns whether an insert comes before a range of the current sequence, which is not empty. */
+        boolean isFirst(Differences.Hunk insert, int from, int to);
     }
 
-    /** Returns the edit that applies the changes of a copy to the current list. */
+    /** Returns the edit that applies the changes between two copies to the current text. */
+    static Edit ofText(String before, List<Differences.Hunk> hunks, String after, String now) {
+        return new Edit(
+                before.length(),
+                hunks,
+                WordDifferences.between(before, now),
+                (insert, from, to) -> !belongsAfter(after, insert, now, from, to));
+    }
+
+    /* An insert stays next to the character before it, or the letters of two users who type at one place would alternate. But one that
+     * begins the following line, sentence or word stays with that, and a new line does not divide a line from what others have added to it. */
+    private static boolean belongsAfter(String after, Differences.Hunk insert, String now, int from, int to) {
+        int start = Borders.strength(after, insert.otherFrom());
+        boolean beginsNextPart = Borders.strength(after, insert.otherTo()) < start;
+        boolean beginsLine =
+                Borders.isLineBreak(after.charAt(insert.otherFrom())) && Borders.strength(now, from) < Borders.LINE;
+        return (beginsNextPart || beginsLine) && Borders.strength(now, to) >= start;
+    }
+
+    /** Returns the edit that applies the changes of a copy to the current list. An insert comes after those of others, which are older. */
     static Edit ofList(List<?> before, List<?> after, List<?> now) {
         List<Differences.Hunk> meanwhile = Differences.inPlace(before, now);
-        return new Edit(before.size(), divided(Differences.inPlace(before, after), meanwhile), meanwhile, false);
+        return new Edit(
+                before.size(),
+                divided(Differences.inPlace(before, after), meanwhile),
+                meanwhile,
+                (insert, from, to) -> false);
     }
 
     /* Divides replacements where the copy lacks elements, so that each new element takes the place of the one that it replaces. */
@@ -59,8 +82,8 @@ final class Edit {
         return parts;
     }
 
-    private Edit(int length, List<Differences.Hunk> hunks, List<Differences.Hunk> meanwhile, boolean continues) {
-        this.continues = continues;
+    private Edit(int length, List<Differences.Hunk> hunks, List<Differences.Hunk> meanwhile, Precedence precedence) {
+        this.precedence = precedence;
         this.hunks = hunks;
         present = new int[length];
         places = new int[length + 1];
@@ -95,6 +118,7 @@ final class Edit {
 
     /** Applies the changes from right to left, so that none shifts the index of the next. */
     void make(Changes changes) {
+        int limit = Integer.MAX_VALUE; // keeps adjacent inserts in their order
         for (int index = hunks.size() - 1; index >= 0; index--) {
             Differences.Hunk hunk = hunks.get(index);
             int end = hunk.to();
@@ -109,10 +133,17 @@ final class Edit {
                 end = start;
             }
             if (hunk.otherFrom() < hunk.otherTo()) {
-                boolean follows =
-                        continues && hunk.isOneSided() && (hunk.from() == 0 || present[hunk.from() - 1] != GONE);
-                changes.insert(follows ? placeOf(hunk.from()) : places[hunk.from()], hunk.otherFrom(), hunk.otherTo());
+                limit = Math.min(limit, indexOf(hunk));
+                changes.insert(limit, hunk.otherFrom(), hunk.otherTo());
             }
         }
+    }
+
+    private int indexOf(Differences.Hunk insert) {
+        int early = placeOf(insert.from());
+        int late = places[insert.from()];
+        boolean hasChoice =
+                early < late && insert.isOneSided() && (insert.from() == 0 || present[insert.from() - 1] != GONE);
+        return hasChoice && precedence.isFirst(insert, early, late) ? early : late;
     }
 }

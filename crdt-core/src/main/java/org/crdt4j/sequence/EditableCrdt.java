@@ -50,6 +50,14 @@ public abstract sealed class EditableCrdt<S extends DotStore<S>, C> extends Caus
         }
     }
 
+    /** Returns the context to which a history ties its changes. */
+    final ReplicaContext updateContext() {
+        return replicaContext();
+    }
+
+    /** Returns whether reverting a change would have an effect. */
+    abstract boolean canRevert(Step.Change change);
+
     /** Reverts a change and records that in the reversal. Returns the new names of restored elements, if any. */
     abstract @Nullable Renaming revert(Step.Change change, Reversal reversal);
 

@@ -2,6 +2,7 @@
 package org.crdt4j.sequence;
 
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.internal.Tentative;
 
@@ -9,9 +10,10 @@ import org.crdt4j.internal.Tentative;
  * The latest edits of one user, for undo and redo. Edits of other users are kept: undoing an insert removes what remains of it, and undoing
  * a removal inserts the same content again.
  *
- * <p>{@link Editable#recordIn} records steps; {@link Editable#undo} and {@link Editable#redo} use them. Typing a word is one step, and so
- * are adjacent deletions. A transaction or a nested update that fails leaves the history as it was. A history belongs to one text
- * or list, and is neither replicated nor stored. Thread-safe.
+ * <p>{@link Editable#recordIn} records steps; {@link Editable#undo} and {@link Editable#redo} use them. Each recorded edit is a step, except
+ * that keystrokes join: a word that is typed character by character is one step, and so are adjacent characters that are deleted one by one.
+ * {@link #endStep} separates them. A transaction or a nested update that fails leaves the history as it was. A history belongs to one text or
+ * list, and is neither replicated nor stored. Thread-safe.
  */
 public final class History {
 
@@ -26,6 +28,9 @@ public final class History {
     private Steps done = Steps.NONE;
     private Steps undone = Steps.NONE;
     private Renamings renamings = Renamings.NONE;
+
+    /* whether the next keystroke may join the last step that is done */
+    private boolean isOpen;
 
     /* the replica's count of moves when the steps were recorded */
     private int moves;
@@ -48,7 +53,7 @@ public final class History {
         this.most = most;
     }
 
-    /** Returns whether there is a step to undo. */
+    /** Returns whether there is a step to undo. The edits of others may have left it without an effect. */
     public synchronized boolean canUndo() {
         return !done.isEmpty();
     }
@@ -62,28 +67,60 @@ public final class History {
         return !undone.isEmpty();
     }
 
-    /** Discards all steps. */
-    public synchronized void clear() {
-        set(Steps.NONE, Steps.NONE, Renamings.NONE);
+    /** Returns whether an undo would change an object. */
+    @InternalApi
+    public synchronized boolean canUndoIn(Editable live) {
+        return canRevert(done, (EditableCrdt<?, ?>) live);
     }
 
-    private synchronized void set(Steps newDone, Steps newUndone, Renamings newRenamings) {
+    /** Returns whether a redo would change an object. */
+    @InternalApi
+    public synchronized boolean canRedoIn(Editable live) {
+        return canRevert(undone, (EditableCrdt<?, ?>) live);
+    }
+
+    private boolean canRevert(Steps steps, EditableCrdt<?, ?> live) {
+        return !isOutdated(live.updateContext())
+                && steps.has(step -> {
+                    Renaming since = step.renamingIn(renamings);
+                    return step.has(change -> live.canRevert(since.isEmpty() ? change : change.renamed(since)));
+                });
+    }
+
+    /** Ends the latest step, so that the next keystroke begins a new one. An editor calls this after a pause, or when the caret is moved. */
+    public synchronized void endStep() {
+        isOpen = false;
+    }
+
+    /** Discards all steps. */
+    public synchronized void clear() {
+        set(Steps.NONE, Steps.NONE, Renamings.NONE, false);
+    }
+
+    private synchronized void set(Steps newDone, Steps newUndone, Renamings newRenamings, boolean staysOpen) {
+        isOpen = staysOpen;
         done = newDone;
         undone = newUndone;
         renamings = newRenamings;
     }
 
+    /* The dots in the steps may have become those of a restored replica's lost edits. */
+    private boolean isOutdated(ReplicaContext context) {
+        return context instanceof Tentative update && moves != update.moves();
+    }
+
     /* Ties the next change of this history to the update in which it is made. */
     private void changeWith(ReplicaContext context) {
         if (context instanceof Tentative update) {
-            if (moves != update.moves()) { // the dots in the steps may now be those of a restored replica's lost edits
+            if (isOutdated(context)) {
                 moves = update.moves();
                 clear();
             }
             Steps oldDone = done;
             Steps oldUndone = undone;
             Renamings oldRenamings = renamings;
-            update.onRollback(() -> set(oldDone, oldUndone, oldRenamings));
+            boolean wasOpen = isOpen;
+            update.onRollback(() -> set(oldDone, oldUndone, oldRenamings, wasOpen));
         }
     }
 
@@ -95,7 +132,8 @@ public final class History {
         changeWith(context);
         step.complete(renamings);
         undone = Steps.NONE;
-        done = !done.isEmpty() && step.absorbs(done.last()) ? done.withLast(step) : done.and(step, most);
+        done = isOpen && step.absorbs(done.last()) ? done.withLast(step) : done.and(step, most);
+        isOpen = true;
     }
 
     /** Undoes the latest step that still has an effect. */
@@ -122,6 +160,7 @@ public final class History {
 
     /* Returns whether the step had an effect. A step that fails before it has one is not used up. */
     private boolean revert(Step step, EditableCrdt<?, ?> live, Consumer<Step> replaceBy) {
+        endStep();
         Reversal reversal = new Reversal(step.renamingIn(renamings));
         boolean isComplete = false;
         try {
@@ -142,7 +181,7 @@ public final class History {
         if (all.size() < MAX_RENAMINGS) {
             renamings = all;
         } else {
-            set(done.map(step -> step.settled(all)), undone.map(step -> step.settled(all)), Renamings.NONE);
+            set(done.map(step -> step.settled(all)), undone.map(step -> step.settled(all)), Renamings.NONE, false);
         }
     }
 }

@@ -11,31 +11,32 @@ import org.jspecify.annotations.Nullable;
  *
  * @param previous the element before it, null at the start
  * @param names the new elements
- * @param isWithinWord whether they begin with a character that is no whitespace
- * @param endsWord whether they end with whitespace, or are no characters
+ * @param key the last key, if they were typed
  */
-record Inserted(@Nullable Dot previous, Names names, boolean isWithinWord, boolean endsWord) implements Step.Spliced {
+record Inserted(@Nullable Dot previous, Names names, Keystroke key) implements Step.Spliced {
 
     /** Records elements that were just inserted. */
     static Inserted at(Order order, int index, ReplicaId origin, long first, Object units) {
         Dot previous = index == 0 ? null : Cursors.nameAt(order, index - 1);
-        int length = Content.length(units);
-        boolean goesOn = units instanceof char[] text && !Character.isWhitespace(text[0]);
-        boolean endsWord = !(units instanceof char[] text) || Character.isWhitespace(text[length - 1]);
-        return new Inserted(previous, Names.of(origin, first, length), goesOn, endsWord);
+        return new Inserted(previous, Names.of(origin, first, Content.length(units)), Keystroke.of(units));
     }
 
     @Override
     public boolean isContinuedBy(Step.Spliced change) {
         return change instanceof Inserted next
-                && (!endsWord || !next.isWithinWord)
+                && key.isContinuedBy(next.key)
                 && names.last().equals(next.previous);
     }
 
     @Override
     public Inserted and(Step.Spliced change) {
         Inserted next = (Inserted) change;
-        return new Inserted(previous, names.and(next.names), isWithinWord, next.endsWord);
+        return new Inserted(previous, names.and(next.names), next.key);
+    }
+
+    @Override
+    public boolean canRevert(Order order) {
+        return !names.visibleIn(order).isEmpty();
     }
 
     @Override
@@ -67,6 +68,6 @@ record Inserted(@Nullable Dot previous, Names names, boolean isWithinWord, boole
 
     @Override
     public Step.Change renamed(Renaming renaming) {
-        return new Inserted(renaming.of(previous), renaming.of(names), isWithinWord, endsWord);
+        return new Inserted(renaming.of(previous), renaming.of(names), key);
     }
 }

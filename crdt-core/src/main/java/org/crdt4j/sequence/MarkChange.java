@@ -90,6 +90,22 @@ record MarkChange(List<Replaced> replaced, Set<String> written) implements Step.
         return reverted;
     }
 
+    /** Returns whether reverting this change would have an effect. */
+    boolean canRevert(RichStore store) {
+        if (!written.isEmpty()) {
+            Map<String, MarkWrite> collected = store.collector().collected();
+            return written.stream().anyMatch(key -> store.marks().containsKey(key) || collected.containsKey(key));
+        }
+        return replaced.stream()
+                .anyMatch(old -> !store.marks().containsKey(old.write.key())
+                        && old.placedIn(store.text().order()) != null);
+    }
+
+    @Override
+    public boolean isSideEffect() {
+        return !written.isEmpty() && written.stream().allMatch(MarkInheritance::isCorrection);
+    }
+
     @Override
     public Step.Change renamed(Renaming renaming) {
         return new MarkChange(

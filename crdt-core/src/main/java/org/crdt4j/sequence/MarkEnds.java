@@ -48,8 +48,8 @@ record MarkEnds(Map<String, Ends> marks) implements Step.Change {
     }
 
     /**
-     * Returns a mark of the same characters whose ends are at visible characters, if possible. Only such a mark may be written: other
-     * replicas may have dropped removed characters by compaction.
+     * Returns a mark of the same characters whose ends are at visible characters, if possible. Other replicas may have dropped removed
+     * characters by compaction, so a new mark may end at one only if a present mark does.
      */
     static Mark atVisible(Mark mark, Order order) {
         return canPlace(mark, order) ? between(mark, mark.startIn(order), mark.endIn(order), order) : mark;
@@ -64,6 +64,11 @@ record MarkEnds(Map<String, Ends> marks) implements Step.Change {
         int end = mark.includesEnd() ? to - 1 : to;
         Dot last = end == order.length() ? null : Cursors.nameAt(order, end);
         return new Mark(mark.name(), mark.value(), Cursors.nameAt(order, from), last, mark.includesEnd());
+    }
+
+    @Override
+    public boolean isSideEffect() {
+        return true;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.internal.SortedTree;
 import org.crdt4j.sequence.Boundary.Point;
@@ -66,6 +67,16 @@ record MarkRanges(Order order, MarkIndex index) {
         }
     }
 
+    /** Returns the time of the latest write with a name on a range, or zero if there is none. */
+    HybridTimestamp latestOn(int start, int end, String name) {
+        HybridTimestamp[] time = {HybridTimestamp.ZERO};
+        forEachPart(start, end, (from, to, stack) -> {
+            MarkWrite latest = stack.latest(name);
+            time[0] = latest == null ? time[0] : time[0].max(latest.time());
+        });
+        return time[0];
+    }
+
     /** Returns the text as passages with uniform marks. */
     List<Passage> passages() {
         List<Integer> starts = new ArrayList<>();
@@ -86,17 +97,30 @@ record MarkRanges(Order order, MarkIndex index) {
         return passages;
     }
 
-    /** Returns whether a mark begins or ends among the removed characters between a visible one and the one before it, or the end. */
-    boolean hasRemovedEndBefore(int character) {
+    /**
+     * The ends of marks between a visible character and the one before it.
+     *
+     * @param hasRemovedEnd whether a mark begins or ends among the removed characters there
+     * @param hasStart whether a mark begins at the character
+     */
+    record Gap(boolean hasRemovedEnd, boolean hasStart) {}
+
+    /** Returns what is before a visible character, or before the end of the text. */
+    Gap gapBefore(int character) {
         SortedTree<Boundary, MarkStack> segments = index.segments();
-        int rank = character == order.length()
-                ? segments.size()
-                : new Point(order.at(character), Side.END_BEFORE).countBefore(segments, order);
-        if (rank == 0) {
-            return false;
-        }
-        Place last = segments.keyAt(rank - 1).placedIn(order).place();
-        return order.isRemoved(last) && order.indexOf(last) == character;
+        Place next = character == order.length() ? null : order.at(character);
+        int rank = next == null ? segments.size() : new Point(next, Side.END_BEFORE).countBefore(segments, order);
+        Place last = rank == 0 ? null : segments.keyAt(rank - 1).placedIn(order).place();
+        return new Gap(
+                last != null && order.isRemoved(last) && order.indexOf(last) == character,
+                next != null && (isStartAt(rank, next) || isStartAt(rank + 1, next)));
+    }
+
+    private boolean isStartAt(int rank, Place place) {
+        Boundary boundary = rank < index.segments().size() ? index.segments().keyAt(rank) : null;
+        return boundary != null
+                && boundary.side() == Side.START
+                && boundary.placedIn(order).place().equals(place);
     }
 
     /** Returns the keys of the marks that a new one hides completely. Its ends must be in the text. */

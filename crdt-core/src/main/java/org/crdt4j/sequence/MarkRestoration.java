@@ -108,14 +108,16 @@ final class MarkRestoration {
         boolean isMovedByOthers = recorded != null
                 && !recorded.write().equals(write.dot())
                 && !reversal.since.hasMoved(write.key(), write.mark());
-        Mark meant = recorded != null && (isMovedByOthers || lacksTombstones)
+        Mark renamed = original.renamed(reversal.since);
+        Mark meant = recorded != null && (isMovedByOthers || lacksTombstones || !renamed.isPlacedIn(order))
                 ? recorded.mark()
-                : original.renamed(reversal.since);
+                : renamed;
         Boundary end = Boundary.endOf(meant);
         int oldFrom = write.mark().startIn(order);
         int oldTo = write.mark().endIn(order);
-        int from = indexOf(Boundary.startOf(meant), oldFrom);
         int to = end == null ? order.length() : indexOf(end, oldTo);
+        /* An empty mark at the end of the text is attached before the last character, so its place is no substitute for a dropped start. */
+        int from = indexOf(Boundary.startOf(meant), oldFrom < oldTo ? oldFrom : to);
         /* After a compaction, a copy may have got on the wrong side of other characters. These keep the mark. */
         if (oldFrom < oldTo && !isRestored(oldFrom)) {
             from = Math.min(from, oldFrom);

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.crdt4j.internal.SortedTree;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All marks that cover a piece of text, including those that later ones hide. Immutable; neighbouring pieces share most of their nodes.
@@ -39,22 +41,36 @@ record MarkStack(SortedTree<String, SortedTree<MarkWrite, MarkWrite>> byName) {
         byName.forEach((name, writes) -> writes.forEach((same, write) -> action.accept(write)));
     }
 
-    /** Returns the latest mark of each name, unless it is a removal. */
-    Map<String, Mark> marks() {
-        Map<String, Mark> marks = new HashMap<>();
+    /** Returns the latest write with a name, which may be a removal; null if there is none. */
+    @Nullable
+    MarkWrite latest(String name) {
+        SortedTree<MarkWrite, MarkWrite> writes = writesOf(name);
+        return writes.isEmpty() ? null : writes.valueAt(writes.size() - 1);
+    }
+
+    /** Returns the latest write of each name, unless it is a removal. */
+    Map<String, MarkWrite> shown() {
+        return shown(write -> write);
+    }
+
+    private <T> Map<String, T> shown(Function<MarkWrite, T> part) {
+        Map<String, T> shown = new HashMap<>();
         byName.forEach((name, writes) -> {
-            Mark latest = writes.valueAt(writes.size() - 1).mark();
-            if (latest.value() != null) {
-                marks.put(name, latest);
+            MarkWrite latest = writes.valueAt(writes.size() - 1);
+            if (latest.mark().value() != null) {
+                shown.put(name, part.apply(latest));
             }
         });
-        return marks;
+        return shown;
+    }
+
+    /** Returns the marks of these writes. */
+    Map<String, Mark> marks() {
+        return shown(MarkWrite::mark);
     }
 
     /** Returns the values of these marks. */
     Map<String, Object> values() {
-        Map<String, Object> values = new HashMap<>();
-        marks().forEach((name, mark) -> values.put(name, Objects.requireNonNull(mark.value())));
-        return values;
+        return shown(write -> Objects.requireNonNull(write.mark().value()));
     }
 }

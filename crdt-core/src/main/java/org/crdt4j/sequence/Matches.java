@@ -26,6 +26,15 @@ final class Matches {
         List<Match> pairs = pair(mine, theirs, true);
         pairs = pairs.isEmpty() ? pair(mine, theirs, false) : pairs;
         pairs.removeIf(match -> one[match.index] != other[match.otherIndex]); // a collision of hashes
+        return ascending(pairs);
+    }
+
+    /** Returns matches of the elements that occur once in each sequence, ascending in both. */
+    static List<Match> ofUnique(int[] one, int[] other) {
+        return ascending(pair(windows(one, 0, one.length, 1), windows(other, 0, other.length, 1), true));
+    }
+
+    private static List<Match> ascending(List<Match> pairs) {
         pairs.sort(Comparator.comparingInt(Match::index));
         int[] otherIndexes = pairs.stream().mapToInt(Match::otherIndex).toArray();
         return IncreasingSubsequence.longestIn(otherIndexes).stream()

@@ -38,12 +38,15 @@ import org.jspecify.annotations.Nullable;
  * positions and values of its items, and keeps the moves, sets and removals that other users have made since; an added item that others
  * have moved or set stays.
  *
- * <p>Deltas may arrive in any order, late, twice and with gaps. A query or a change takes O(log n).
- * A removed item leaves no metadata. Each item stores its own position, usually in about 20 bytes, and in more after many inserts
- * between the latest items. For many elements, a {@link Sequence} is smaller and faster. Values must be immutable. Not thread-safe.
+ * <p>Deltas may arrive in any order, late, twice and with gaps. A query or a change takes O(log n) comparisons of positions. A removed item
+ * leaves no metadata. An undone removal brings back the same item, so it is there once if two users undo theirs. For many elements, a {@link
+ * Sequence} is smaller and faster. Values must be immutable. Not thread-safe.
  *
- * <p>An undone removal brings back the same item, so it is there once if two users undo theirs. An item takes 40 to 65 bytes beyond its
- * value, however often it is moved, and several hundred if each is inserted beside the latest one, on changing sides.
+ * <p>Each item stores its own position, and usually takes 40 to 65 bytes beyond its value, however often it is moved. Positions grow without
+ * a limit in one case: items keep entering one gap between the two latest ones, now on one side and now on the other. That happens where two
+ * columns of a board meet, if one gets its cards at the bottom and the next at the top. Each such change adds 0.2 to 1.3 bytes to the
+ * positions of all later items there, until a side of the gap is emptied. To avoid it, put new and moved items at an end of the list, and
+ * group them by column when they are shown.
  *
  * <p>Kleppmann, "Moving Elements in List CRDTs", 2020.
  *
@@ -294,14 +297,26 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
     }
 
     /* a history belongs to one list, so its items have the value type of this list */
-    @Override
     @SuppressWarnings("unchecked")
-    @Nullable
-    Renaming revert(Step.Change change, Reversal reversal) {
+    private ItemChange<E> ofItem(Step.Change change) {
         if (!(change instanceof ItemChange<?> known)) {
             throw Step.foreign();
         }
-        record(reversal.reverse, () -> revert((ItemChange<E>) known));
+        return (ItemChange<E>) known;
+    }
+
+    @Override
+    boolean canRevert(Step.Change change) {
+        ItemChange<E> known = ofItem(change);
+        DotFun<Item<E>> writes = store().get(known.key());
+        return known.isUntouchedAddition(writes) || known.reverted(writes) != null;
+    }
+
+    @Override
+    @Nullable
+    Renaming revert(Step.Change change, Reversal reversal) {
+        ItemChange<E> known = ofItem(change);
+        record(reversal.reverse, () -> revert(known));
         return null;
     }
 

@@ -19,6 +19,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
+import org.crdt4j.internal.ElementCounter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,13 +156,24 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
         return joined;
     }
 
-    /** Reverts a change that was made in this object or in another copy of it. */
-    @Override
-    final @Nullable Renaming revert(Step.Change change, Reversal reversal) {
+    /* returns a change with the present names of elements that were put back */
+    private Step.Spliced spliced(Step.Change change) {
         Renaming putBack = store().tombstones().putBack();
         if (!((putBack == null ? change : change.renamed(putBack)) instanceof Step.Spliced spliced)) {
             throw Step.foreign();
         }
+        return spliced;
+    }
+
+    @Override
+    final boolean canRevert(Step.Change change) {
+        return spliced(change).canRevert(order());
+    }
+
+    /** Reverts a change that was made in this object or in another copy of it. */
+    @Override
+    final @Nullable Renaming revert(Step.Change change, Reversal reversal) {
+        Step.Spliced spliced = spliced(change);
         AtomicReference<@Nullable Renaming> renaming = new AtomicReference<>();
         record(reversal.reverse, () -> renaming.set(spliced.revert(this, reversal)));
         return renaming.get();
@@ -371,6 +383,9 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     @Override
     protected final void forEachVisibleDot(SequenceStore present, DotConsumer action) {
         Links.forEach(present.order(), action);
+        if (action instanceof ElementCounter counter) {
+            counter.addElements(present.order().length());
+        }
     }
 
     @Override

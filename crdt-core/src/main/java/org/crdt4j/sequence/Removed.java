@@ -11,18 +11,25 @@ import org.jspecify.annotations.Nullable;
  * @param place the elements before and after it
  * @param names the removed elements
  * @param units their units
+ * @param isTyped whether they are characters that were removed one by one
  */
-record Removed(Cursor place, Names names, Object units) implements Step.Spliced {
+record Removed(Cursor place, Names names, Object units, boolean isTyped) implements Step.Spliced {
 
     /** Records elements that are about to be removed. */
     static Removed from(Order order, int from, int to) {
-        return new Removed(Cursors.around(order, from, to, false), Names.in(order, from, to), order.units(from, to));
+        Object units = order.units(from, to);
+        return new Removed(
+                Cursors.around(order, from, to, false),
+                Names.in(order, from, to),
+                units,
+                Keystroke.of(units) != Keystroke.NONE);
     }
 
     @Override
     public boolean isContinuedBy(Step.Spliced change) {
-        return units instanceof char[]
+        return isTyped
                 && change instanceof Removed next
+                && next.isTyped
                 && (follows(next) || next.names.first().equals(place.next()));
     }
 
@@ -41,7 +48,7 @@ record Removed(Cursor place, Names names, Object units) implements Step.Spliced 
         System.arraycopy(one.units, 0, all, 0, one.weight());
         System.arraycopy(other.units, 0, all, one.weight(), other.weight());
         Cursor around = new Cursor(one.place.index(), false, one.place.previous(), other.place.next());
-        return new Removed(around, one.names.and(other.names), all);
+        return new Removed(around, one.names.and(other.names), all, true);
     }
 
     @Override
@@ -49,12 +56,18 @@ record Removed(Cursor place, Names names, Object units) implements Step.Spliced 
         return Content.length(units);
     }
 
+    /* the elements are still there if the removal was made in a copy that was discarded */
+    @Override
+    public boolean canRevert(Order order) {
+        Place first = order.find(names.first().replica(), names.first().counter());
+        return first == null || order.isRemoved(first);
+    }
+
     @Override
     public @Nullable Renaming revert(OrderedCrdt<?> sequence, Reversal reversal) {
         Order order = sequence.order();
-        Place first = order.find(names.first().replica(), names.first().counter());
-        if (first != null && !order.isRemoved(first)) {
-            return null; // the removal was made in a copy that was discarded
+        if (!canRevert(order)) {
+            return null;
         }
         List<Names.Range> copies = new ArrayList<>(1);
         int restored = 0;
@@ -80,6 +93,6 @@ record Removed(Cursor place, Names names, Object units) implements Step.Spliced 
 
     @Override
     public Step.Change renamed(Renaming renaming) {
-        return new Removed(renaming.of(place), renaming.of(names), units);
+        return new Removed(renaming.of(place), renaming.of(names), units, isTyped);
     }
 }

@@ -144,7 +144,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
     }
 
     /**
-     * Edits the text with any methods of {@link Text}. Unlike {@link #insert} and {@link #replace}, this does not adjust marks: new text
+     * Edits the text with any methods of {@link Text}. Unlike {@link #insert} and {@code replace}, this does not adjust marks: new text
      * may or may not get a mark that ends at an adjacent removed character.
      *
      * @param edits calls mutators of the text
@@ -231,6 +231,20 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
     }
 
     /**
+     * Replaces a range of a copy of the plain text, such as the content of an editor. Changes that others have made since are kept, also within
+     * the range. The new text gets its marks as in {@link #replace(int, int, CharSequence)}.
+     *
+     * @param copy the copy before the change, to which the indexes refer
+     * @param end the end of the range, exclusive
+     * @param text the replacement
+     * @throws IndexOutOfBoundsException if the range is invalid
+     * @throws IllegalArgumentException if one end is within a surrogate pair, or if the text contains half of one
+     */
+    public Causal<RichStore> replace(String copy, int start, int end, CharSequence text) {
+        return typed(live -> live.replace(copy, start, end, text));
+    }
+
+    /**
      * Applies the changes that were made in a copy of the plain text, as {@link Text#edit} does. Unchanged text keeps its marks.
      *
      * @param before the original copy
@@ -242,7 +256,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
         return typed(live -> live.edit(before, after));
     }
 
-    /* Edits the text, and then corrects the marks of new text that lies beside removed characters. */
+    /* Edits the text, and then corrects the marks of the new text, see MarkInheritance. */
     private Causal<RichStore> typed(Consumer<? super Text> edits) {
         if (store().marks().isEmpty()) {
             return edit(edits);
@@ -251,7 +265,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
             RichStore before = store();
             edit(edits);
             for (MarkInheritance.Correction missing : MarkInheritance.corrections(before, store())) {
-                write(markOf(missing.start(), missing.end(), missing.name(), missing.value(), missing.exactly()), true);
+                write(missing.mark(), missing.time(), true);
             }
         });
     }
@@ -302,7 +316,15 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
         if (value != null) {
             replicaContext().admit(value);
         }
-        return start == end ? nothing() : write(markOf(start, end, name, value, exactly), false);
+        if (start == end) {
+            return nothing();
+        }
+        /* skips the time that a correction of the overwritten marks takes, so that this mark wins over a concurrent one */
+        MarkRanges ranges = MarkRanges.of(store());
+        HybridTimestamp ofCorrection = ranges.latestOn(start, end, name).next();
+        HybridTimestamp time =
+                replicaContext().nextTimestamp(ranges.index().latest().max(ofCorrection));
+        return write(markOf(start, end, name, value, exactly), time, false);
     }
 
     private Mark markOf(int start, int end, String name, @Nullable Object value, boolean exactly) {
@@ -313,13 +335,12 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
     }
 
     /* writes a mark, and removes the older ones that it hides completely; a correction leaves those that an undo may restore */
-    private Causal<RichStore> write(Mark mark, boolean isCorrection) {
+    private Causal<RichStore> write(Mark mark, HybridTimestamp time, boolean isCorrection) {
         MarkRanges ranges = MarkRanges.of(store());
         Map<String, DotFun<Stamped<Mark>>> touched = new HashMap<>();
         ranges.keysCoveredBy(mark).stream()
                 .filter(key -> !isCorrection || MarkInheritance.isCorrection(key))
                 .forEach(key -> touched.put(key, DotFun.empty()));
-        HybridTimestamp time = replicaContext().nextTimestamp(ranges.index().latest());
         Dot event = replicaContext().nextDot();
         touched.put(
                 isCorrection ? MarkInheritance.keyOf(event) : event.toString(),
@@ -351,6 +372,14 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
                 new RichStore(before.text(), marks),
                 RichStore.ofMarks(DotMap.of(touched, true)),
                 context.snapshot());
+    }
+
+    @Override
+    boolean canRevert(Step.Change change) {
+        if (change instanceof MarkChange marks) {
+            return marks.canRevert(store());
+        }
+        return !(change instanceof MarkEnds) && new Text(replicaContext(), store().text()).canRevert(change);
     }
 
     @Override

@@ -245,7 +245,13 @@ public final class SequenceStore implements DotStore<SequenceStore>, Reissuable<
         CausalContext droppable = stability.isByAge()
                 ? Tombstones.oldIn(order(), CausalContext.of(stable).covers(seen), stability)
                 : tombstones()
-                        .droppable(order(), seen, CausalContext.of(stable), context instanceof Tentative, stability);
+                        .droppable(
+                                order(),
+                                seen,
+                                CausalContext.of(stable),
+                                context instanceof Tentative,
+                                stability,
+                                needed);
         if (droppable.isEmpty()) {
             return this;
         }

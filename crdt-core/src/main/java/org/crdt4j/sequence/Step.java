@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The changes that are undone together. A step does not change once it is in a history. */
@@ -27,10 +28,18 @@ final class Step {
         default Change renamed(Renaming renaming) {
             return this;
         }
+
+        /** Returns whether this change only accompanies an insert or a removal, and is no action of the user. */
+        default boolean isSideEffect() {
+            return false;
+        }
     }
 
     /** An insert or a removal in a text or a list. */
     sealed interface Spliced extends Change permits Inserted, Removed {
+
+        /** Returns whether reverting this change would have an effect. */
+        boolean canRevert(Order order);
 
         /** Reverts this change, and returns the new names of restored elements, if any. */
         @Nullable
@@ -106,18 +115,25 @@ final class Step {
         }
     }
 
-    /**
-     * Includes the previous step in this new one if this continues typing or deleting, and returns whether it did. An undo that has restored
-     * elements in between ends a step.
-     */
+    /** Returns whether a change of this step meets a condition. */
+    boolean has(Predicate<Change> condition) {
+        for (Step part = this; part != null; part = part.earlierPart) {
+            if (part.changes.stream().anyMatch(condition)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Includes the step that was recorded just before in this new one if this continues typing or deleting, and returns whether it did. */
     boolean absorbs(Step before) {
-        if (before.renamings != renamings || !isSingleEdit() || !before.isSingleEdit()) {
+        Spliced one = before.onlyEdit();
+        Spliced next = onlyEdit();
+        if (one == null || next == null || !one.isContinuedBy(next)) {
             return false;
         }
-        if (!(before.last() instanceof Spliced one && last() instanceof Spliced next && one.isContinuedBy(next))) {
-            return false;
-        }
-        if (one.weight() + before.size() > MAX_MERGED) {
+        if (one.weight() + before.size() > MAX_MERGED
+                || !(before.last() instanceof Spliced && last() instanceof Spliced)) {
             earlierPart = before;
             return true;
         }
@@ -129,12 +145,17 @@ final class Step {
         return true;
     }
 
-    private boolean isSingleEdit() {
-        for (int index = 0; index < size() - 1; index++) {
-            if (!(changes.get(index) instanceof MarkEnds)) {
-                return false;
+    /* returns null unless this part has one insert or removal, and otherwise only side effects */
+    private @Nullable Spliced onlyEdit() {
+        Spliced found = null;
+        for (int index = 0; index < size(); index++) {
+            Change change = changes.get(index);
+            if (found == null && change instanceof Spliced spliced) {
+                found = spliced;
+            } else if (!change.isSideEffect()) {
+                return null;
             }
         }
-        return true;
+        return found;
     }
 }

@@ -4,6 +4,7 @@ package org.crdt4j.sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,16 @@ final class Steps {
         }
         Steps all = new Steps(link, size, dropped + 1);
         return dropped < most / 3 ? all : all.map(UnaryOperator.identity());
+    }
+
+    boolean has(Predicate<Step> condition) {
+        int left = size;
+        for (Link link = top; link != null && left > 0; link = link.below, left--) {
+            if (condition.test(link.step)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     Steps map(UnaryOperator<Step> change) {

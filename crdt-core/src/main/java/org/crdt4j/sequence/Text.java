@@ -33,8 +33,8 @@ import org.crdt4j.serial.VersionedCrdtSerializer;
  * takes O(n log n), and so does {@link #deltaSince}, which lists all removed stretches. The name of a removed character is kept until a
  * {@linkplain #compact compaction} finds it unused. Not thread-safe.
  *
- * <p>A run of typed or pasted characters is one entry, whatever its length. {@code edit} compares word by word, and letter by letter
- * within a corrected word. By default a replica keeps the names of removed characters. Forgetting them takes O(n log n) in one step; {@code
+ * <p>A run of typed or pasted characters is one entry, whatever its length. {@code edit} compares by lines and words, and letter by
+ * letter within a corrected word. By default a replica keeps the names of removed characters. Forgetting them takes O(n log n) in one step; {@code
  * compact(versions)} keeps the entries that later text is attached to. A replica that has typed beside dropped entries puts its text back
  * as new characters. If someone deletes that text at the same moment, and the push of the deletion is lost, it stays.
  *
@@ -179,8 +179,36 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
     }
 
     /**
-     * Applies the changes that were made in a copy of this text, for instance in a form. Changes that others have made since are kept. The
-     * copies are compared word by word. Applying the same pair twice inserts its new text twice. Reads the whole text.
+     * Replaces a range of a copy of this text, such as the content of an editor. Changes that others have made since are kept, also within
+     * the range. Reads the whole text.
+     *
+     * @param copy the copy before the change, to which the indexes refer
+     * @param end the end of the range, exclusive
+     * @param text the replacement
+     * @return the delta of both changes
+     * @throws IndexOutOfBoundsException if the range is invalid
+     * @throws IllegalArgumentException if one end is within a surrogate pair, or if the text contains half of one
+     */
+    public Causal<SequenceStore> replace(String copy, int start, int end, CharSequence text) {
+        String now = value();
+        if (now.equals(copy)) {
+            return replace(start, end, text);
+        }
+        Objects.checkFromToIndex(start, end, copy.length());
+        checkWhole(copy, start);
+        checkWhole(copy, end);
+        String inserted = wellFormed(text);
+        String after = copy.substring(0, start) + inserted + copy.substring(end);
+        Differences.Hunk hunk = new Differences.Hunk(start, end, start, start + inserted.length());
+        return make(Edit.ofText(copy, List.of(hunk), after, now), after);
+    }
+
+    /**
+     * Applies the changes that were made in a copy of this text, for instance in a form. Changes that others have made since are kept.
+     * Applying the same pair twice inserts its new text twice. Reads the whole text.
+     *
+     * <p>The copies are compared by lines and words. A change that could lie in several places is put at the border of a line, a sentence or
+     * a word. That is a guess, so an editor that knows the range calls {@link #replace(String, int, int, CharSequence)}.
      *
      * @param before the original copy
      * @param after the changed copy
@@ -189,7 +217,10 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
      */
     public Causal<SequenceStore> edit(String before, String after) {
         wellFormed(after);
-        Edit edit = Edit.ofText(before, WordDifferences.between(before, after), value());
+        return make(Edit.ofText(before, WordDifferences.between(before, after), after, value()), after);
+    }
+
+    private Causal<SequenceStore> make(Edit edit, String after) {
         return inOneDelta(() -> edit.make(new Edit.Changes() {
             @Override
             public void remove(int from, int to) {
@@ -226,7 +257,7 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
      */
     public Cursor cursor(String copy, int index) {
         Cursors.checkPlace(index, copy.length());
-        Edit meanwhile = Edit.ofText(copy, List.of(), value());
+        Edit meanwhile = Edit.ofText(copy, List.of(), copy, value());
         return cursor(settled(meanwhile.placeOf(index)));
     }
 
@@ -269,10 +300,19 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
 
     private static void checkWhole(Order order, int index) {
         if (isWithinPair(order, index)) {
-            String pair = new String((char[]) order.units(index - 1, index + 1));
-            throw new IllegalArgumentException(
-                    "index " + index + " is within a surrogate pair: '" + pair + "' can only be changed as a whole");
+            throw withinPair(index, new String((char[]) order.units(index - 1, index + 1)));
         }
+    }
+
+    private static void checkWhole(String copy, int index) {
+        if (Borders.strength(copy, index) == Borders.FORBIDDEN) {
+            throw withinPair(index, copy.substring(index - 1, index + 1));
+        }
+    }
+
+    private static IllegalArgumentException withinPair(int index, String pair) {
+        return new IllegalArgumentException(
+                "index " + index + " is within a surrogate pair: '" + pair + "' can only be changed as a whole");
     }
 
     private static char[] unitsOf(CharSequence text) {

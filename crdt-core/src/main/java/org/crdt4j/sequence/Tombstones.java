@@ -4,6 +4,7 @@ package org.crdt4j.sequence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
@@ -132,9 +133,15 @@ final class Tombstones {
      * @param seen the events that this replica has seen of the sequence
      * @param stable the events that all replicas have seen
      * @param keepsRecent whether the latest removed elements stay
+     * @param needed the ends of marks. A correction may take over such an end until all replicas have seen the removal of its mark.
      */
     synchronized CausalContext droppable(
-            Order order, CausalContext seen, CausalContext stable, boolean keepsRecent, Stability effort) {
+            Order order,
+            CausalContext seen,
+            CausalContext stable,
+            boolean keepsRecent,
+            Stability effort,
+            Supplier<CausalContext> needed) {
         if (settling != null && !stable.covers(settling.seen)) {
             return CausalContext.empty();
         }
@@ -146,7 +153,7 @@ final class Tombstones {
             if (stable.covers(seen)) {
                 settled = removed;
             } else if (areMany || !keepsRecent) {
-                settling = new Settling(seen, removed);
+                settling = new Settling(seen, removed.minus(needed.get()));
             }
         }
         boolean keepsNothing = !keepsRecent && order.length() == 0;

@@ -3,24 +3,30 @@ package org.crdt4j.sequence;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.crdt4j.sequence.Differences.Hunk;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the difference between two texts as a user would have typed it: word by word, and letter by letter only where a word was
- * extended, shortened or slightly corrected. The shortest difference would keep the letters that two unrelated words happen to share, and
- * concurrent edits of such a word would then mix.
+ * Computes the difference between two texts as a user would have typed it: line by line, then word by word, and letter by letter only where
+ * a word was extended, shortened or slightly corrected. The shortest difference would keep the letters that two unrelated words happen to
+ * share, and concurrent edits of such a word would then mix. A change that could lie in several places is put at the strongest {@link
+ * Borders}.
  */
 final class WordDifferences {
 
-    /* The words are compared first, so that an unchanged word is kept whatever happens to the spaces and punctuation around it. The text
-     * between two kept words is then compared by tokens. A token is a word or one other character, with the whitespace that follows it.
-     * Each ideograph is a word. */
+    /* Between unchanged lines the words are compared first, so that an unchanged word is kept whatever happens to the spaces and punctuation
+     * around it. The text between two kept words is then compared by tokens. A token is a word or one other character, with the whitespace
+     * that follows it. */
 
     private static final int WINDOW = 12;
 
     private WordDifferences() {}
 
-    /** Returns the ranges that differ, in UTF-16 units, ascending and not adjacent. No range ends within a surrogate pair. */
+    /**
+     * Returns the ranges that differ, in UTF-16 units and ascending. No range ends within a surrogate pair, and two ranges are adjacent only
+     * at the start of a line.
+     */
     static List<Hunk> between(String one, String other) {
         int least = Math.min(one.length(), other.length());
         int start = 0;
@@ -30,73 +36,134 @@ final class WordDifferences {
         if (start == one.length() && start == other.length()) {
             return List.of();
         }
-        while (!startsToken(one, start) || !startsToken(other, start)) {
-            start--;
-        }
         int end = 0;
         while (end < least - start && one.charAt(one.length() - 1 - end) == other.charAt(other.length() - 1 - end)) {
             end++;
         }
-        while (!startsToken(one, one.length() - end) || !startsToken(other, other.length() - end)) {
-            end--;
-        }
-        return byWords(one, other, new Hunk(start, one.length() - end, start, other.length() - end));
+        Hunk range = new Hunk(start, one.length() - end, start, other.length() - end);
+        boolean isOneChange = range.isOneSided()
+                && (Math.abs(one.length() - other.length()) == 1 || !hasLineBreak(one, other, range))
+                && Borders.strength(one, start) != Borders.FORBIDDEN
+                && Borders.strength(other, start) != Borders.FORBIDDEN;
+        return Borders.aligned(
+                isOneChange ? List.of(range) : byLines(one, other, range), Borders.in(one), Borders.in(other));
     }
 
-    private static List<Hunk> byWords(String one, String other, Hunk range) {
+    private static List<Hunk> byLines(String one, String other, Hunk range) {
+        List<Hunk> hunks = new ArrayList<>();
+        if (hasLineBreak(one, other, range)) {
+            for (Hunk part :
+                    UnchangedLines.around(one, other, widened(one, other, range, WordDifferences::startsLine))) {
+                addByWords(one, other, part, hunks);
+            }
+        } else {
+            addByWords(one, other, widened(one, other, range, WordDifferences::startsToken), hunks);
+        }
+        return hunks;
+    }
+
+    /* Widens the range between the common start and the common end of two texts, until it begins and ends at borders in both. */
+    private static Hunk widened(String one, String other, Hunk range, BiPredicate<String, Integer> isBorder) {
+        int start = range.from();
+        while (!isBorder.test(one, start) || !isBorder.test(other, start)) {
+            start--;
+        }
+        int end = one.length() - range.to();
+        while (end > 0 && !(isBorder.test(one, one.length() - end) && isBorder.test(other, other.length() - end))) {
+            end--;
+        }
+        return new Hunk(start, one.length() - end, start, other.length() - end);
+    }
+
+    private static void addByWords(String one, String other, Hunk range, List<Hunk> hunks) {
+        if (isUnchanged(one, other, range)) {
+            return;
+        }
         Words words = Words.in(one, range.from(), range.to());
         Words otherWords = Words.in(other, range.otherFrom(), range.otherTo());
-        List<Hunk> changed = new ArrayList<>(Differences.between(words.words, otherWords.words));
+        List<Hunk> changed = Borders.aligned(Differences.between(words.words(), otherWords.words()), words, otherWords);
         changed.add(new Hunk(words.size(), words.size(), otherWords.size(), otherWords.size()));
-        List<Hunk> hunks = new ArrayList<>();
         int from = range.from();
         int otherFrom = range.otherFrom();
         int word = 0;
         for (Hunk next : changed) {
             for (; word < next.from(); word++) {
-                int start = words.starts.get(word);
-                int otherStart = otherWords.starts.get(word + next.otherFrom() - next.from());
-                addByTokens(one, other, new Hunk(from, start, otherFrom, otherStart), hunks);
-                from = start + words.words.get(word).length();
+                int start = words.starts().get(word);
+                int otherStart = otherWords.starts().get(word + next.otherFrom() - next.from());
+                addBetweenWords(one, other, new Hunk(from, start, otherFrom, otherStart), hunks);
+                from = start + words.words().get(word).length();
                 otherFrom = otherStart + from - start;
             }
             word = next.to();
         }
-        addByTokens(one, other, new Hunk(from, range.to(), otherFrom, range.otherTo()), hunks);
-        return hunks;
+        addBetweenWords(one, other, new Hunk(from, range.to(), otherFrom, range.otherTo()), hunks);
     }
 
-    /** The words in a range of a text, and the index at which each starts. */
-    private record Words(List<String> words, List<Integer> starts) {
-
-        static Words in(String text, int from, int to) {
-            Words found = new Words(new ArrayList<>(), new ArrayList<>());
-            for (int start = from; start < to; ) {
-                int first = text.codePointAt(start);
-                int end = start + Character.charCount(first);
-                while (isInWord(first) && end < to && isInWord(text.codePointAt(end))) {
-                    end += Character.charCount(text.codePointAt(end));
-                }
-                if (Character.isLetterOrDigit(first)) {
-                    found.words.add(text.substring(start, end));
-                    found.starts.add(start);
-                }
-                start = end;
-            }
-            return found;
-        }
-
-        int size() {
-            return words.size();
-        }
-    }
-
-    private static void addByTokens(String one, String other, Hunk range, List<Hunk> hunks) {
-        int length = range.to() - range.from();
-        if (length == range.otherTo() - range.otherFrom()
-                && one.regionMatches(range.from(), other, range.otherFrom(), length)) {
+    /* The rest of a line belongs to the kept word before it, and the start of a line, such as a bullet, to the kept word after it. So these
+     * are compared apart from the whole lines between them, unless that removes more letters, as it does where a line was divided. */
+    private static void addBetweenWords(String one, String other, Hunk range, List<Hunk> hunks) {
+        if (isUnchanged(one, other, range)) {
             return;
         }
+        List<Hunk> together = byTokens(one, other, range);
+        Hunk lines = hasLineBreak(one, other, range) ? wholeLines(one, other, range) : null;
+        if (lines == null || lines.equals(range)) {
+            hunks.addAll(together);
+            return;
+        }
+        List<Hunk> apart =
+                byTokens(one, other, new Hunk(range.from(), lines.from(), range.otherFrom(), lines.otherFrom()));
+        apart.addAll(byTokens(one, other, lines));
+        apart.addAll(byTokens(one, other, new Hunk(lines.to(), range.to(), lines.otherTo(), range.otherTo())));
+        hunks.addAll(lettersRemovedBy(apart, one) <= lettersRemovedBy(together, one) ? apart : together);
+    }
+
+    /* Returns the part of a range from the first start of a line to the last; null if no line starts in it in one of the texts. */
+    private static @Nullable Hunk wholeLines(String one, String other, Hunk range) {
+        int from = firstLineStart(one, range.from(), range.to());
+        int otherFrom = firstLineStart(other, range.otherFrom(), range.otherTo());
+        return from > range.to() || otherFrom > range.otherTo()
+                ? null
+                : new Hunk(from, lastLineStart(one, range.to()), otherFrom, lastLineStart(other, range.otherTo()));
+    }
+
+    /* returns an index beyond the range if there is none */
+    private static int firstLineStart(String text, int from, int to) {
+        int index = from;
+        while (index <= to && !startsLine(text, index)) {
+            index++;
+        }
+        return index;
+    }
+
+    private static int lastLineStart(String text, int to) {
+        return text.lastIndexOf('\n', to - 1) + 1;
+    }
+
+    private static boolean startsLine(String text, int index) {
+        return index == 0 || text.charAt(index - 1) == '\n';
+    }
+
+    private static boolean hasLineBreak(String one, String other, Hunk range) {
+        return firstLineStart(one, range.from() + 1, range.to()) <= range.to()
+                || firstLineStart(other, range.otherFrom() + 1, range.otherTo()) <= range.otherTo();
+    }
+
+    private static long lettersRemovedBy(List<Hunk> hunks, String text) {
+        return hunks.stream()
+                .flatMapToInt(hunk -> text.substring(hunk.from(), hunk.to()).codePoints())
+                .filter(Character::isLetterOrDigit)
+                .count();
+    }
+
+    private static boolean isUnchanged(String one, String other, Hunk range) {
+        int length = range.to() - range.from();
+        return length == range.otherTo() - range.otherFrom()
+                && one.regionMatches(range.from(), other, range.otherFrom(), length);
+    }
+
+    private static List<Hunk> byTokens(String one, String other, Hunk range) {
+        List<Hunk> hunks = new ArrayList<>();
         List<Integer> bounds = bounds(one, range.from(), range.to());
         List<Integer> otherBounds = bounds(other, range.otherFrom(), range.otherTo());
         for (Hunk tokens : Differences.between(tokens(one, bounds), tokens(other, otherBounds))) {
@@ -107,6 +174,7 @@ final class WordDifferences {
                     otherBounds.get(tokens.otherTo()));
             hunks.addAll(words.isOneSided() ? List.of(words) : refined(one, other, words));
         }
+        return hunks;
     }
 
     private static boolean startsToken(String text, int index) {
@@ -115,11 +183,7 @@ final class WordDifferences {
         }
         return !Character.isSurrogatePair(text.charAt(index - 1), text.charAt(index))
                 && !Character.isWhitespace(text.charAt(index))
-                && !(isInWord(text.codePointBefore(index)) && isInWord(text.codePointAt(index)));
-    }
-
-    private static boolean isInWord(int character) {
-        return Character.isLetterOrDigit(character) && !Character.isIdeographic(character);
+                && !(Words.isInWord(text.codePointBefore(index)) && Words.isInWord(text.codePointAt(index)));
     }
 
     private static List<Integer> bounds(String text, int from, int to) {

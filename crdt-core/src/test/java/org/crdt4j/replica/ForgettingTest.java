@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -24,6 +25,7 @@ import java.util.logging.Logger;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.sequence.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -380,6 +382,29 @@ final class ForgettingTest {
             plain.map("map").remove(key / 2);
         }
         assertEquals(List.of(), logOf(plain::digest));
+    }
+
+    @Test
+    void correctionsInALongText_areNotLogged_butAShortOneThatIsRewrittenIs() {
+        Replica plain = cluster.builder("plain").open();
+        Consumer<Text> corrections = text -> {
+            for (int key = 0; key < 6_000; key++) {
+                text.insert(0, "x");
+                text.delete(0, 1);
+            }
+        };
+        Consumer<Text> page = corrections.andThen(text -> text.append("pasted ".repeat(300)));
+
+        assertEquals(List.of(), logOf(() -> {
+            plain.mapOf("pages", Text.type()).update("home", page);
+            plain.digest();
+        }));
+        Replica status = cluster.builder("status").open();
+        List<String> logged = logOf(() -> {
+            status.text("line").update(corrections.andThen(text -> text.append("ready")));
+            status.digest();
+        });
+        assertEquals(1, logged.size(), logged::toString);
     }
 
     @Test

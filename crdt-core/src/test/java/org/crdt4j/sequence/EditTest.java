@@ -2,15 +2,18 @@
 package org.crdt4j.sequence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.house.Scale;
@@ -70,6 +73,75 @@ class EditTest {
         assertEquals(expected, merged(base, alices, bobs));
     }
 
+    /* A slash stands for a line break. The columns are the copy, the changed copy, the text meanwhile, and the result. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [ ] tea/           | [x] tea/              | [ ] jam/[ ] tea/            | [ ] jam/[x] tea/
+            [ ] jam/[ ] tea/   | [ ] jam/[x] tea/      | [ ] tea/                    | [x] tea/
+            [ ] tea/           | [ ] oil/[x] tea/      | [ ] tea now/                | [ ] oil/[x] tea now/
+            [ ] get tea/       | [x] get tea/          | [ ] get jam/[ ] get my tea/ | [ ] get jam/[x] get my tea/
+            [ ] tea/           | [ ] oil/[x] tea/      | [ ] jam/[ ] tea/            | [ ] oil/[ ] jam/[x] tea/
+            go to A/go to B/   | go to A/run to B/     | go to B/go to C/            | run to B/go to C/
+            tea/               | hot tea/              | jam/tea/                    | jam/hot tea/
+            tea                | tea/jam               | tea now                     | tea now/jam
+            tea                | tea now               | tea/jam                     | tea now/jam
+            The end.           | An end.               | The start. The end.         | The start. An end.
+            so happy           | so unhappy            | so very happy               | so very unhappy
+            cat,sat            | cats,/sat             | bobcat,sat                  | bobcats,/sat
+            Hi/a b c d/        | Hi/a b X d/           | a b c d e/Hi/               | a b X d e/Hi/
+            雨です。             | 雪です。                | 雨が降る。雨です。               | 雨が降る。雪です。
+            """)
+    void changeOfACopy_staysInItsLineSentenceOrWord(String copy, String changed, String now, String expected) {
+        alice.append(now.replace('/', '\n'));
+
+        alice.edit(copy.replace('/', '\n'), changed.replace('/', '\n'));
+
+        assertEquals(expected, alice.value().replace('\n', '/'));
+    }
+
+    @Test
+    void wordTypedBeforeOneWithTheSameLetter_takesNoPartOfIt() {
+        RichText page = new RichText(context(1));
+        page.append("the red door");
+        page.markExactly(8, 12, "link", "x");
+        for (int typed = 1; typed <= "dark ".length(); typed++) {
+            page.edit(page.text(), "the red " + "dark ".substring(0, typed) + "door");
+        }
+
+        assertEquals(
+                List.of(new Passage("the red dark ", Map.of()), new Passage("door", Map.of("link", "x"))),
+                page.value());
+    }
+
+    @Test
+    void letterThatDoublesAWord_isAppended() {
+        assertEquals(
+                List.of(new TextChange.Splice(1, 0, "1")),
+                Text.difference("1", "11").splices());
+    }
+
+    @Test
+    void rangeOfACopy_isReplacedWithoutAGuess_andKeepsWhatOthersHaveTypedIntoIt() {
+        alice.append("ha ha ha");
+        Cursor second = alice.cursorBefore(3);
+        alice.replace("ha ha ha", 0, 3, "");
+        assertEquals(0, alice.indexOf(second));
+
+        alice.edit("ha ha", "Oh, ha ho ha");
+        alice.replace("ha ha", 0, 5, "hi ");
+        assertEquals("Oh, hi ho ", alice.value());
+    }
+
+    @Test
+    void invalidRangeOfACopy_isRefusedAndChangesNothing() {
+        alice.append("> a😀");
+
+        assertThrows(IndexOutOfBoundsException.class, () -> alice.replace("a😀", 0, 4, ""));
+        assertThrows(IllegalArgumentException.class, () -> alice.replace("a😀", 0, 2, ""));
+        assertThrows(IllegalArgumentException.class, () -> alice.replace("a😀", 0, 1, "\uD83D"));
+        assertEquals("> a😀", alice.value());
+    }
+
     @Test
     void twoLongPastes_eachWithAChangeElsewhere_doubleNothing() {
         String top = words(1_500, 1);
@@ -121,6 +193,23 @@ class EditTest {
 
             assertEquals(after, text.value(), "seed " + seed);
             assertEquals(after, spliced.toString(), "seed " + seed);
+        }
+    }
+
+    @Test
+    void changeOfACopy_losesNoNewText_whateverOthersHaveDone() {
+        for (int seed = 0; seed < Scale.of(300); seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            String copy = draw(random, 20);
+            String changed = draw(random, 4) + (random.nextBoolean() ? copy : draw(random, 20)) + "#";
+            String now = draw(random, 4) + (random.nextBoolean() ? copy : draw(random, 20)) + "@";
+            Text text = new Text(context(3));
+            text.append(now);
+
+            text.edit(copy, changed);
+
+            String result = Text.wellFormed(text.value());
+            assertTrue(result.contains("#") && result.contains("@"), "seed " + seed);
         }
     }
 

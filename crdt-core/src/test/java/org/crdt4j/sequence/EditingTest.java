@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.InMemoryStorage;
@@ -59,6 +60,71 @@ class EditingTest {
         page.append("!");
 
         assertEquals(List.of(new Passage("lin", LINK), plain("!")), page.passages());
+    }
+
+    @Test
+    void link_doesNotGrow_whereALaterMarkHidesItsEnd() {
+        page.append("one two three");
+        page.markExactly(0, 13, "link", "x");
+        page.unmark(7, 13, "link");
+        page.insert(7, ",");
+        page.markExactly(3, 7, "link", "y");
+        page.insert(3, "!");
+
+        assertEquals(
+                List.of(
+                        new Passage("one", LINK),
+                        plain("!"),
+                        new Passage(" two", Map.of("link", "y")),
+                        plain(", three")),
+                page.passages());
+    }
+
+    @Test
+    void markOfDeletedText_staysOffRestoredText_afterACompaction() {
+        RichText text = new RichText();
+        text.append("old");
+        text.mark(0, 3, "bold", true);
+        text.replace(0, 3, "");
+        text.append("new");
+        History history = new History();
+        text.recordIn(history, () -> text.mark(0, 3, "bold", true));
+        text.recordIn(history, () -> text.delete(1, 3));
+        text.compact(text.version());
+
+        text.undo(history);
+        text.undo(history);
+
+        assertEquals(List.of(plain("new")), text.value());
+    }
+
+    @Test
+    void everyStepOfARichText_isUndoneWithItsMarks_betweenCompactions() {
+        for (int seed = 0; seed < Scale.of(300); seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            RichText text = new RichText();
+            for (int earlier = 0; earlier < 6; earlier++) {
+                change(text, random);
+            }
+            History history = new History();
+            List<List<Passage>> states = new ArrayList<>();
+            for (int step = 0; step < 6; step++) {
+                List<Passage> before = text.value();
+                VersionVector version = text.version();
+                text.recordIn(history, () -> change(text, random));
+                history.endStep();
+                if (!text.version().equals(version)) {
+                    states.add(0, before);
+                }
+            }
+            for (List<Passage> state : states) {
+                if (random.nextBoolean()) {
+                    text.compact(text.version());
+                }
+                text.undo(history);
+                assertEquals(state, text.value(), "seed " + seed);
+            }
+        }
     }
 
     @Test
@@ -189,10 +255,10 @@ class EditingTest {
             int other = place(random);
             String typed = TYPED.get(random.nextInt(TYPED.size()));
             String before = text.toString();
-            switch (random.nextInt(12)) {
+            switch (random.nextInt(14)) {
                 case 0 -> text.replace(Math.min(one, other), Math.max(one, other), random.nextBoolean() ? typed : "");
-                case 1 -> text.undo();
-                case 2 -> text.redo();
+                case 1 -> assertEquals(text.canUndo(), text.undo());
+                case 2 -> assertEquals(text.canRedo(), text.redo());
                 case 3 -> text.edit(before, typed + before.substring(0, one) + typed + before.substring(one));
                 case 4, 5, 6 -> receive(all.get(random.nextInt(all.size())));
                 case 7 -> {
@@ -201,6 +267,11 @@ class EditingTest {
                     assertEquals(before, text.toString());
                 }
                 case 8 -> restart(random, one);
+                case 9 -> text.endStep();
+                case 10 -> {
+                    receive(all.get(random.nextInt(all.size())));
+                    text.replace(before, Math.min(one, other), Math.max(one, other), typed);
+                }
                 default -> text.insert(one, typed);
             }
         }

@@ -20,11 +20,13 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedList;
+import org.crdt4j.replica.ReplicatedRichText;
 import org.crdt4j.replica.ReplicatedText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +86,83 @@ class HistoryTest {
         assertEquals("one two", mine.toString());
         assertTrue(mine.redo());
         assertEquals("one ", mine.toString());
+    }
+
+    @Test
+    void editsOfSeveralCharacters_areStepsOfTheirOwn() {
+        type("a");
+        mine.append("bc");
+        type("d");
+        mine.append("\nline");
+        mine.delete(7, 9);
+        mine.delete(6, 7);
+        mine.delete(4, 6);
+
+        for (String expected : List.of("abcd\nl", "abcd\nli", "abcd\nline", "abcd", "abc", "a", "")) {
+            assertTrue(mine.undo());
+            assertEquals(expected, mine.toString());
+        }
+    }
+
+    @Test
+    void additionsToAList_areStepsOfTheirOwn() {
+        ReplicatedList<Character> letters = replica.list("letters");
+        letters.add('a');
+        letters.add('b');
+
+        assertTrue(letters.undo());
+        assertEquals(List.of('a'), letters.snapshot());
+    }
+
+    @Test
+    void endedStep_isNotContinued_alsoAfterAnUndoOfTheNextOne() {
+        type("ab");
+        mine.endStep();
+        type("cd");
+        mine.undo();
+        assertEquals("ab", mine.toString());
+        type("e");
+        mine.undo();
+        assertEquals("ab", mine.toString());
+
+        mine.delete(1, 2);
+        mine.endStep();
+        mine.delete(0, 1);
+        mine.undo();
+        assertEquals("a", mine.toString());
+    }
+
+    @Test
+    void wordIsOneStep_alsoIfItsMarksAreCorrected() {
+        ReplicatedRichText page = replica.richText("page");
+        page.append("our shop");
+        page.markExactly(0, 8, "link", "x");
+        page.unmark(3, 8, "link");
+        List<Passage> before = page.passages();
+        page.insert(3, "s");
+        page.insert(4, "e");
+        page.insert(5, "l");
+
+        assertTrue(page.undo());
+        assertEquals(before, page.passages());
+    }
+
+    @Test
+    void handle_saysWhetherAnUndoOrARedoWouldChangeAnything() {
+        link();
+        assertFalse(mine.canUndo());
+        mine.append("draft");
+        assertTrue(mine.canUndo());
+        assertFalse(mine.canRedo());
+        mine.undo();
+        assertFalse(mine.canUndo());
+        assertTrue(mine.canRedo());
+        mine.redo();
+
+        theirs.clear();
+
+        assertFalse(mine.canUndo());
+        assertFalse(mine.undo());
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.RichTextChange;
@@ -252,6 +253,30 @@ class RichTextTest {
         assertEquals(
                 Map.of("link", "https://doors.example"),
                 third.marksAt(third.text().indexOf("door")));
+    }
+
+    /* The correction of the new text ends where the mark did, at a removed character that only this mark has kept. */
+    @Test
+    void textThatContinuesAMark_isTheSameEverywhere_ifTheMarkIsUndoneAndCompactedMeanwhile() {
+        RichText one = text(1);
+        RichText other = text(2);
+        History history = new History();
+        one.append("ab ");
+        one.recordIn(history, () -> one.mark(0, 2, "bold", true));
+        one.delete(2, 3);
+        other.merge(one);
+        VersionVector deleted = one.version();
+        one.insert(0, "> ");
+        one.compact(deleted);
+        other.merge(one);
+        VersionVector stable = one.version();
+        var undone = one.undo(history);
+        one.compact(stable);
+
+        one.join(other.replace(2, 4, "c"));
+        other.join(undone);
+
+        assertEquals(other.value(), one.value());
     }
 
     private static RichText text(long id) {

@@ -212,6 +212,64 @@ class EditIntentTest {
                 }));
     }
 
+    /** All lines begin alike, so most changes could lie in several places. */
+    @ParameterizedTest
+    @MethodSource("texts")
+    void changeOfALine_staysInThatLine(Form<String> form) {
+        TwoPeople.check(form, 15, people -> checkLines(form, people));
+    }
+
+    private static void checkLines(Form<String> form, TwoPeople people) {
+        Words words = new Words();
+        String start = List.of("- [ ] ", "* [ ] pay the ", "[ ] ").get(people.random.nextInt(3));
+        String lineBreak = people.oneIn(3) ? "\r\n" : "\n";
+        StringBuilder before = new StringBuilder();
+        StringBuilder expected = new StringBuilder();
+        List<StringBuilder> copies = List.of(new StringBuilder(), new StringBuilder());
+        boolean[] hasChanged = new boolean[2];
+        for (int count = 0; count < 8; count++) {
+            String line = start + words.next();
+            int person = people.random.nextInt(2);
+            /* Next to a changed line, a new or a missing one might be a change of that line too. */
+            int action = hasChanged[person] ? -1 : people.random.nextInt(8);
+            String changed = changed(line, action, start + words.next(), lineBreak);
+            String unchanged = action == 0 ? "" : line + lineBreak;
+            before.append(unchanged);
+            expected.append(changed);
+            copies.get(person).append(changed);
+            copies.get(1 - person).append(unchanged);
+            hasChanged[person] = !changed.equals(unchanged);
+            hasChanged[1 - person] &= action == 0;
+            if (action == 0) {
+                Stream.of(before, expected, copies.get(0), copies.get(1))
+                        .forEach(text -> text.append(line + lineBreak));
+            }
+        }
+        String copy = before.toString();
+        form.subject.update(people.bob, live -> Edited.insert(live, 0, List.of(copy)));
+        people.sync();
+        form.submit.edit(people.bob, copy, copies.get(1).toString());
+        if (!people.oneIn(3)) {
+            people.sync();
+        }
+        form.edit(people, copy, copies.get(0).toString());
+        people.sync();
+
+        assertEquals(expected.toString(), String.join("", form.subject.elements(people.bob)), "from " + copies);
+    }
+
+    /* Action 0 adds another line. */
+    private static String changed(String line, int action, String another, String lineBreak) {
+        return switch (action) {
+            case 0 -> another + lineBreak;
+            case 1 -> "";
+            case 2, 3 -> line.replace("[ ]", "[x]") + lineBreak;
+            case 4 -> line + " today" + lineBreak;
+            case 5 -> another + lineBreak + line.replace("[ ]", "[x]") + lineBreak;
+            default -> line + lineBreak;
+        };
+    }
+
     private static String separator(SplittableRandom random) {
         List<String> separators = List.of(" ", " ", ", ", ". ", "\n", " (", "-");
         return separators.get(random.nextInt(separators.size()));

@@ -48,6 +48,10 @@ final class TwoPeople {
         }
     }
 
+    void passOneMillisecond() {
+        millis++;
+    }
+
     void sync() {
         ann.deltasSince(bob.version()).forEach(bob::receive);
         bob.deltasSince(ann.version()).forEach(ann::receive);

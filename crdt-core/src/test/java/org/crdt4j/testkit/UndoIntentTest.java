@@ -58,6 +58,12 @@ class UndoIntentTest {
         TwoPeople.check(subject, 4, people -> new Failing(subject, people).run());
     }
 
+    @ParameterizedTest
+    @MethodSource("all")
+    void undo_takesBackOneAction(Edited subject) {
+        TwoPeople.check(subject, 10, people -> new Typing(subject, people).run());
+    }
+
     /** One case. All elements differ, so a restored element is known by its value. */
     private abstract static class Case {
 
@@ -89,6 +95,16 @@ class UndoIntentTest {
 
         final void step(Consumer<Editable> edits) {
             byAnn(live -> live.recordIn(history, () -> edits.accept(live)));
+        }
+
+        final void undo() {
+            byAnn(live ->
+                    assertEquals(history.canUndoIn(live), !live.undo(history).isBottom(), "can undo"));
+        }
+
+        final void redo() {
+            byAnn(live ->
+                    assertEquals(history.canRedoIn(live), !live.redo(history).isBottom(), "can redo"));
         }
 
         final List<String> agreed() {
@@ -148,11 +164,11 @@ class UndoIntentTest {
                 compactAfterOtherRemovals();
             }
             for (int left = added.size() - 1; left >= 0; left--) {
-                byAnn(live -> live.undo(history));
+                undo();
                 check(left);
             }
             subject.update(people.bob, this::checkMarks);
-            added.forEach(step -> byAnn(live -> live.redo(history)));
+            added.forEach(step -> redo());
             assertEquals(last, agreed(), "after all redos");
         }
 
@@ -298,7 +314,7 @@ class UndoIntentTest {
                 people.compact();
             }
             while (history.canUndo()) {
-                byAnn(live -> live.undo(history));
+                undo();
             }
             List<String> now = agreed();
             check(before, now);
@@ -353,6 +369,42 @@ class UndoIntentTest {
         }
     }
 
+    /** Ann adds and removes elements at the end. Only single characters of a text join, and only until she ends the step. */
+    private static final class Typing extends Case {
+
+        Typing(Edited subject, TwoPeople people) {
+            super(subject, people);
+        }
+
+        void run() {
+            boolean isText = subject.type().endsWith("text");
+            List<List<String>> beforeSteps = new ArrayList<>();
+            int lastKey = 0;
+            subject.update(people.ann, live -> Edited.insert(live, 0, fresh(1)));
+            for (int action = 0; action < 12; action++) {
+                List<String> before = subject.elements(people.ann);
+                int count = people.oneIn(3) ? 2 : 1;
+                int change = before.size() > count && people.oneIn(3) ? -count : count;
+                step(live -> {
+                    Edited.remove(live, before.size() + Math.min(0, change), before.size());
+                    Edited.insert(live, Edited.elementsOf(live).size(), fresh(Math.max(0, change)));
+                });
+                if (change != lastKey) {
+                    beforeSteps.add(0, before);
+                }
+                lastKey = isText && count == 1 ? change : 0;
+                if (people.oneIn(4)) {
+                    history.endStep();
+                    lastKey = 0;
+                }
+            }
+            for (List<String> expected : beforeSteps) {
+                undo();
+                assertEquals(expected, agreed());
+            }
+        }
+    }
+
     /** The model is a list of the values after each step. */
     private static final class Failing extends Case {
 
@@ -371,10 +423,10 @@ class UndoIntentTest {
                 assertEquals(now > 0, history.canUndo(), "can undo");
                 assertEquals(now < values.size() - 1, history.canRedo(), "can redo");
                 if (now > 0 && people.oneIn(3)) {
-                    byAnn(live -> live.undo(history));
+                    undo();
                     now--;
                 } else if (now < values.size() - 1 && people.oneIn(2)) {
-                    byAnn(live -> live.redo(history));
+                    redo();
                     now++;
                 } else {
                     step(this::replace);

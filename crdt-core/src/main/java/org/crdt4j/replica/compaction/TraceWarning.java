@@ -2,8 +2,10 @@
 package org.crdt4j.replica.compaction;
 
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.internal.ElementCounter;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -79,10 +81,10 @@ public final class TraceWarning implements Upkeep {
         long live = 0;
         long traces = 0;
         for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
-            long[] counts = entry.hold(TraceWarning::entriesOf);
-            long visible = ObjectNames.isInternal(entry.name()) ? 0 : counts[0]; // such as the notes on expired objects
-            live += visible;
-            traces += Math.max(0, counts[1] - visible);
+            Count count = entry.hold(TraceWarning::entriesOf);
+            boolean isInternal = ObjectNames.isInternal(entry.name()); // such as the notes on expired objects
+            live += isInternal ? 0 : count.visible + count.elements;
+            traces += Math.max(0, count.stored - (isInternal ? 0 : count.visible));
         }
         if (traces < Math.max(MANY, TIMES_THE_LIVE_DATA * live)) {
             return false;
@@ -98,16 +100,36 @@ public final class TraceWarning implements Upkeep {
         return true;
     }
 
-    /* returns the visible entries and all entries; the setting does not drop those of a remove-wins set */
-    private static long[] entriesOf(Object live) {
+    /* the setting does not drop the entries of a remove-wins set */
+    private static Count entriesOf(Object live) {
+        Count count = new Count();
         if (!(live instanceof CausalCrdt<?, ?> causal)) {
-            return new long[] {1, 1};
+            count.visible = 1;
+            count.stored = 1;
+            return count;
         }
-        long[] counts = {0, 0};
-        causal.forEachVisibleDot((DotConsumer.OfRuns) (origin, low, high) -> counts[0]++);
+        causal.forEachVisibleDot(count);
         if (!(live instanceof RemoveWinsSet<?>)) {
-            causal.forEachStoredDot((DotConsumer.OfRuns) (origin, low, high) -> counts[1]++);
+            causal.forEachStoredDot((DotConsumer.OfRuns) (origin, low, high) -> count.stored++);
         }
-        return counts;
+        return count;
+    }
+
+    /** The entries of one object. A pasted page is one entry, so the characters and elements of sequences count as live data too. */
+    private static final class Count implements DotConsumer.OfRuns, ElementCounter {
+
+        private long visible;
+        private long stored;
+        private long elements;
+
+        @Override
+        public void acceptRun(ReplicaId origin, long low, long high) {
+            visible++;
+        }
+
+        @Override
+        public void addElements(int count) {
+            elements += count;
+        }
     }
 }
