@@ -9,6 +9,8 @@ import javax.swing.text.Document;
 import javax.swing.text.PlainDocument;
 import javax.swing.text.Position;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedText;
+import org.crdt4j.sequence.Cursor;
 import org.junit.jupiter.api.Test;
 
 /** The binding to Swing in docs/guide/text.md. */
@@ -24,8 +26,8 @@ final class SwingTextTest {
 
     private final Replica one = Replica.builder("one").open();
     private final Replica other = Replica.builder("other").open();
-    private final Document mine = new PlainDocument();
-    private final Document theirs = new PlainDocument();
+    private final PlainDocument mine = new PlainDocument();
+    private final PlainDocument theirs = new PlainDocument();
 
     @Test
     void whatIsTypedInOneEditor_isShownInTheOther() throws Exception {
@@ -55,6 +57,22 @@ final class SwingTextTest {
     }
 
     @Test
+    void editor_passesItsOffsets_whereAComparisonWouldGuessWrong() throws Exception {
+        ReplicatedText notes = one.text("notes");
+        notes.append("very good");
+        Cursor word = notes.cursorBefore(0);
+        SwingUtilities.invokeAndWait(() -> {
+            new SwingText(notes, mine);
+            one.text("notes").append("!"); // the editor does not show it yet
+            insert(mine, 0, "very ");
+        });
+        SwingUtilities.invokeAndWait(() -> {});
+
+        assertEquals("very very good!", contentOf(mine));
+        assertEquals("very ".length(), notes.indexOf(word));
+    }
+
+    @Test
     void documentThatHasSomethingElse_showsTheText() throws Exception {
         one.text("notes").append("red door");
         SwingUtilities.invokeAndWait(() -> {
@@ -73,7 +91,7 @@ final class SwingTextTest {
             insert(mine, 0, "ok ");
             insert(mine, 3, "\uD83D");
             assertEquals("ok ", one.text("notes").toString());
-            insert(mine, 4, "\uDE00");
+            insert(mine, mine.getLength(), "\uDE00");
         });
 
         assertEquals("ok \uD83D\uDE00", one.text("notes").toString());

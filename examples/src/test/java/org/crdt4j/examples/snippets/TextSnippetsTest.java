@@ -82,6 +82,38 @@ final class TextSnippetsTest {
         assertEquals("Goodbye, Galway!", notes.toString());
     }
 
+    @Test
+    void editor() {
+        ReplicatedText notes = replica.text("notes");
+        notes.append("a stone wall");
+        String shown = notes.toString();
+        int offset = 2;
+        int length = 0;
+        String typed = "s";
+        replica.text("notes").insert(0, "Build "); // the editor does not show it yet
+        // snippet: text-editor
+        notes.replace(shown, offset, offset + length, typed); // `shown` is what the editor had before this key
+        // end
+        assertEquals("Build a sstone wall", notes.toString());
+    }
+
+    private void showSteps() {
+        ReplicatedText notes = replica.text("notes");
+        // snippet: text-undo
+        notes.append("o");
+        notes.append("k"); // joins the step of the "o"
+        notes.endStep();
+        notes.append("!");
+        notes.undo();
+        System.out.println(notes + " " + notes.canUndo() + " " + notes.canRedo()); // ok true true
+        // end
+    }
+
+    @Test
+    void steps() throws Throwable {
+        assertEquals(List.of("ok true true"), Printed.by(this::showSteps));
+    }
+
     private void showCursor() {
         ReplicatedText notes = replica.text("notes");
         notes.append("Hello, Dublin");
