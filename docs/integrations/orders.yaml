@@ -49,6 +49,8 @@ spec:
               value: 0.0.0.0:7400
             - name: CRDT4J_NODE_SEEDS
               value: orders-nodes:7400
+            - name: CRDT4J_NODE_JOINONLY # set it to "true" after the first rollout
+              value: "false"
             - name: CRDT4J_NODE_SECRETS
               valueFrom:
                 secretKeyRef:
