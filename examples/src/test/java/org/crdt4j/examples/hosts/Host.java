@@ -56,7 +56,10 @@ final class Host {
         names.put(hostName, List.of(addresses));
         List<String> lines = new ArrayList<>();
         names.forEach((known, all) -> all.forEach(each -> lines.add(each + " " + known)));
-        Files.move(Files.write(directory.resolve("next"), lines), directory.resolve("hosts"), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(
+                Files.write(directory.resolve("next"), lines),
+                directory.resolve("hosts"),
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Replaces the rules for incoming packets, in the syntax of nftables; without rules, all packets pass. */
@@ -70,9 +73,11 @@ final class Host {
         String turns = IntStream.range(0, targets.size())
                 .mapToObj(turn -> turn + " : " + targets.get(turn).address)
                 .collect(Collectors.joining(", "));
-        namespace.run("cd /proc/sys/net/ipv4; echo 1 >ip_forward; echo 0 >conf/all/send_redirects; echo 0 >conf/eth0/send_redirects");
+        namespace.run(
+                "cd /proc/sys/net/ipv4; echo 1 >ip_forward; echo 0 >conf/all/send_redirects; echo 0 >conf/eth0/send_redirects");
         nftables("table ip balancer {\nchain incoming {\ntype nat hook prerouting priority -100\n"
-                + "tcp dport " + NodeProgram.PORT + " dnat to numgen inc mod " + targets.size() + " map { " + turns + " }\n}\n"
+                + "tcp dport " + NodeProgram.PORT + " dnat to numgen inc mod " + targets.size() + " map { " + turns
+                + " }\n}\n"
                 + "chain outgoing {\ntype nat hook postrouting priority 100\nmasquerade\n}\n}");
     }
 

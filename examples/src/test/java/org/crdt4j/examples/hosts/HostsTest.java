@@ -92,7 +92,8 @@ final class HostsTest {
         Host off = hosts.get(2);
         off.unplug();
         String seeds = "seeds=eu:7400,us:7400,asia:7400";
-        List<Node> nodes = List.of(hosts.get(0).start(ledger, seeds), hosts.get(1).start(ledger, seeds));
+        List<Node> nodes =
+                List.of(hosts.get(0).start(ledger, seeds), hosts.get(1).start(ledger, seeds));
         Node first = nodes.get(0);
         await("eu names what is silent", () -> first.hasLogged("is not ready", off.address, hosts.get(1).address6));
         assertFalse(first.isReady());
@@ -240,8 +241,9 @@ final class HostsTest {
     private void audit(List<Node> nodes) throws InterruptedException {
         awaitConfirmations(nodes);
         nodes.forEach(node -> node.ask(Command.STOP_WRITING));
-        await(() -> "each write is at each node once: " + ledger.differences(nodes), () -> ledger.differences(nodes)
-                .isEmpty());
+        await(
+                () -> "each write is at each node once: " + ledger.differences(nodes),
+                () -> ledger.differences(nodes).isEmpty());
         System.out.println("hosts: " + nodes.size() + " nodes have all " + ledger.size() + " confirmed writes");
     }
 

@@ -36,7 +36,8 @@ final class Ledger {
             missing.removeAll(node.words(Command.ENTRIES));
             long count = node.number(Command.COUNT);
             if (!missing.isEmpty() || count != expected.size()) {
-                differences.add(node.host.name + " lacks " + missing + ", and counts " + count + " of " + expected.size());
+                differences.add(
+                        node.host.name + " lacks " + missing + ", and counts " + count + " of " + expected.size());
             }
         }
         return differences;

@@ -30,8 +30,9 @@ final class Network implements AutoCloseable {
                     nft 'add table ip trial; add chain ip trial out { type nat hook postrouting priority 100; masquerade; }'
                     echo 1 >/proc/sys/net/ipv4/ip_forward""");
         } catch (IOException | UncheckedIOException e) {
-            abort("Several hosts were NOT tested: that needs root on Linux, network namespaces, iproute2 and nftables.\n"
-                    + e.getMessage());
+            abort(
+                    "Several hosts were NOT tested: that needs root on Linux, network namespaces, iproute2 and nftables.\n"
+                            + e.getMessage());
         }
     }
 

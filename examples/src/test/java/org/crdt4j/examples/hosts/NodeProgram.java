@@ -79,7 +79,8 @@ final class NodeProgram {
             data.storage(DurableStorage.open(Path.of(settings.get("storage"))));
         }
         replica = data.open();
-        GossipNode.Builder builder = GossipNode.builder(replica).secret(System.getenv(SECRET).getBytes(UTF_8));
+        GossipNode.Builder builder =
+                GossipNode.builder(replica).secret(System.getenv(SECRET).getBytes(UTF_8));
         String listen = settings.getOrDefault("listen", "0.0.0.0");
         if (!listen.isEmpty()) {
             builder.listen(listen, PORT);
