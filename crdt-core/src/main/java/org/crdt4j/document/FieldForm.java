@@ -7,6 +7,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -385,11 +387,11 @@ final class FieldForm {
         }
         Object stored;
         if (element != null && present instanceof Collection<?> elements && element.fitsAll(elements)) {
-            StoredList list = new StoredList(elements, element, place.toString(), copies);
+            StoredList list = new StoredList(elements, element, place.toString());
             stored = after instanceof Set<?> set
-                    ? Collections.unmodifiableSet(list.replacedBy(set))
+                    ? Collections.unmodifiableSet(list.replacedBy(set, copies))
                     : Collections.unmodifiableList(
-                            list.replacedBy(list.withUnknownParts(new ArrayList<>((Collection<?>) after))));
+                            list.replacedBy(list.withUnknownParts(new ArrayList<>((Collection<?>) after)), copies));
         } else {
             Object replaced = form.isConverted() ? place.storedValue() : null;
             stored = StoredParts.of(form, replaced == null ? List.of() : List.of(replaced), List.of(after), copies)
@@ -484,19 +486,14 @@ final class FieldForm {
 
     /* A hidden item is in neither copy, so the edit keeps it like an item that has arrived since. */
     private Runnable list(Place place, List<?> before, List<?> after, StoredCopies copies) {
-        /* An item that both lists have is not written, so its twin must not count as saved if another thread changes it meanwhile. */
-        boolean hasTwins = form.hasTwins().get();
         StoredList present = new StoredList(
-                List.copyOf(kind == Kind.LIST ? place.list() : place.movableList()),
-                form,
-                place.toString(),
-                hasTwins ? StoredCopies.forTrial() : copies);
-        List<Object> old = present.storedFormOf(before);
+                List.copyOf(kind == Kind.LIST ? place.list() : place.movableList()), form, place.toString());
+        List<Object> old = present.storedFormOf(before, Map.of(), StoredCopies.forTrial());
         List<Object> changed = new ArrayList<>(present.withUnknownParts(after));
         /* Nested collections take their form from the items that they replace, so both lists need the same source. */
-        List<Object> now = hasTwins || (form.isConverted() && changed.stream().anyMatch(StoredPart::isContainer))
+        List<Object> now = form.isConverted() && changed.stream().anyMatch(StoredPart::isContainer)
                 ? StoredList.storedFormOf(changed, before, old, form, copies)
-                : present.storedFormOf(changed);
+                : present.storedFormOf(changed, byInstance(before, old), copies);
         Set<Object> known = new HashSet<>();
         old.forEach(item -> known.add(Contents.keyOf(item)));
         now.stream()
@@ -505,6 +502,17 @@ final class FieldForm {
         return kind == Kind.LIST
                 ? () -> place.updateList(list -> list.edit(old, now))
                 : () -> place.updateMovableList(list -> list.edit(old, now));
+    }
+
+    /* An item that both lists have is not written, so its twin must not count as saved if another thread changes it meanwhile. */
+    private Map<Object, Object> byInstance(List<?> items, List<Object> stored) {
+        if (!form.hasTwins().get()) {
+            return Map.of();
+        }
+        IdentityHashMap<Object, Object> forms = new IdentityHashMap<>(items.size());
+        Iterator<Object> each = stored.iterator();
+        items.forEach(item -> forms.put(item, each.next()));
+        return forms;
     }
 
     private Runnable text(Place place, String before, String after) {

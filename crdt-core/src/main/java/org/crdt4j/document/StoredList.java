@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.StoredCopies;
 import org.crdt4j.sequence.ItemSources;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The items that a field holds, and how one version of a record sees them. Another version may have stored an item in another integer type, or
@@ -30,16 +31,14 @@ final class StoredList {
     private static final int NEW = -1;
 
     private final ValueForm form;
-    private final StoredCopies copies;
     private final List<Object> shown = new ArrayList<>();
     private final List<Object> stored = new ArrayList<>();
 
     /* the hidden items, by the number of shown items before them */
     private final Map<Integer, List<Object>> hidden = new HashMap<>();
 
-    StoredList(Collection<?> items, ValueForm form, String where, StoredCopies copies) {
+    StoredList(Collection<?> items, ValueForm form, String where) {
         this.form = form;
-        this.copies = copies;
         for (Object item : items) {
             Optional<Object> one = form.shown(item, where);
             if (one.isPresent()) {
@@ -70,28 +69,36 @@ final class StoredList {
     /** Returns a changed copy of an earlier list in stored form. Its unchanged items have the form that they have in that list. */
     static List<Object> storedFormOf(
             List<?> changed, List<?> earlier, List<Object> earlierStored, ValueForm form, StoredCopies copies) {
-        StoredList list = new StoredList(List.of(), form, "", copies);
+        StoredList list = new StoredList(List.of(), form, "");
         list.shown.addAll(earlier);
         list.stored.addAll(earlierStored);
-        return list.storedFormOf(changed);
+        return list.storedFormOf(changed, Map.of(), copies);
     }
 
-    /** Returns a list of the record in stored form, without the hidden items. */
-    List<Object> storedFormOf(List<?> items) {
+    /**
+     * Returns a list of the record in stored form, without the hidden items.
+     *
+     * @param known the stored forms of some instances, for the case that this list lacks them
+     */
+    List<Object> storedFormOf(List<?> items, Map<Object, Object> known, StoredCopies copies) {
         int[] origins = originsOf(shown, items);
+        List<@Nullable Object> found = new ArrayList<>(items.size());
         List<Object> added = new ArrayList<>();
-        int index = 0;
         for (Object item : items) {
-            if (origins[index++] == NEW) {
+            int origin = origins[found.size()];
+            Object one = origin != NEW ? stored.get(origin) : item == null ? null : known.get(item);
+            found.add(one);
+            if (origin != NEW && one != null && item != null && form.hasTwins().get()) {
+                copies.notePresent(item, one, form.changes().registrations());
+            }
+            if (one == null) {
                 added.add(item);
             }
         }
         Iterator<Object> written =
                 StoredParts.of(form, missingOf(stored, origins), added, copies).iterator();
         List<Object> result = new ArrayList<>(items.size());
-        for (int origin : origins) {
-            result.add(origin == NEW ? written.next() : stored.get(origin));
-        }
+        found.forEach(one -> result.add(one != null ? one : written.next()));
         return result;
     }
 
@@ -106,8 +113,8 @@ final class StoredList {
     }
 
     /** Returns a set of the record in stored form. Several stored elements can look the same, and these stay together. */
-    Set<Object> replacedBy(Set<?> elements) {
-        Set<Object> result = new LinkedHashSet<>(replacedBy(new ArrayList<>(elements)));
+    Set<Object> replacedBy(Set<?> elements, StoredCopies copies) {
+        Set<Object> result = new LinkedHashSet<>(replacedBy(new ArrayList<>(elements), copies));
         Set<Object> staying = new HashSet<>();
         elements.forEach(element -> staying.add(Contents.keyOf(element)));
         for (int index = 0; index < shown.size(); index++) {
@@ -119,11 +126,11 @@ final class StoredList {
     }
 
     /** Returns a list of the record in stored form. Each hidden item follows the nearest earlier item that stays. */
-    List<Object> replacedBy(List<?> items) {
+    List<Object> replacedBy(List<?> items, StoredCopies copies) {
         int[] origins = originsOf(shown, items);
         boolean[] stays = new boolean[shown.size()];
         Arrays.stream(origins).filter(origin -> origin != NEW).forEach(origin -> stays[origin] = true);
-        List<Object> known = storedFormOf(items);
+        List<Object> known = storedFormOf(items, Map.of(), copies);
         List<Object> result = new ArrayList<>();
         addHidden(0, stays, result);
         for (int index = 0; index < origins.length; index++) {

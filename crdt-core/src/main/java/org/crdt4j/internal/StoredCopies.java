@@ -50,6 +50,23 @@ public final class StoredCopies {
         return Mutability.of(value) == Mutability.IMMUTABLE ? value : new Storing(classes).whole(value, isGeneral);
     }
 
+    /** Notes that the document already holds the content of a value. If that is a changed twin, it counts as saved with this write. */
+    public void notePresent(Object value, Object stored, Registrations classes) {
+        Pair pair = document == null ? null : PairTable.ALL.ofTwin(value);
+        if (pair != null && document != null && stored.getClass() == value.getClass()) {
+            Object last = KeptValue.valueOf(pair.lastStoredIn(document.get()));
+            if (last != null && !new Edits(classes).isUnedited(last, stored)) {
+                noteChanged(pair, KeptValue.of(stored, classes));
+            }
+        }
+    }
+
+    private void noteChanged(Pair pair, Object keptCopy) {
+        pair.announceChange();
+        unsaved = unsaved != null ? unsaved : new IdentityHashMap<>(2);
+        unsaved.put(pair, keptCopy);
+    }
+
     /** Notes the changed twins as saved, until the update that the context of the document belongs to is rolled back. */
     public void commit(Object context) {
         if (unsaved != null && document != null) {
@@ -109,9 +126,7 @@ public final class StoredCopies {
             if (changed == null) {
                 PairTable.ALL.add(value, keptCopy, target);
             } else {
-                changed.announceChange();
-                unsaved = unsaved != null ? unsaved : new IdentityHashMap<>(2);
-                unsaved.put(changed, keptCopy);
+                noteChanged(changed, keptCopy);
             }
         }
 

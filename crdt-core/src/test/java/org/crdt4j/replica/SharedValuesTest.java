@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
 import org.junit.jupiter.api.Test;
 
 /** A write that finds an array changed keeps that change from the other documents which were given the same array. */
@@ -107,6 +109,21 @@ final class SharedValuesTest {
             ann.write(template, template);
             assertEquals(version, here.version());
         }
+    }
+
+    record Rows(@MergeAs(Kind.LIST) List<int[]> rows) {}
+
+    @Test
+    void editThatAListHasAlready_isNotWrittenAgainByALaterSave() {
+        ann.write(new Rows(List.of(new int[] {1})));
+        Rows form = ann.read(Rows.class);
+        ann.write(new Rows(List.of(new int[] {2}, new int[] {3})));
+        form.rows.get(0)[0] = 2;
+
+        ann.write(form);
+        ann.write(form, form);
+
+        assertEquals(1, ann.read(Rows.class).rows.size());
     }
 
     @Test
