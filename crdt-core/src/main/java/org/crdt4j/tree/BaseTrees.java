@@ -99,7 +99,7 @@ final class BaseTrees {
         check(!position.levels().isEmpty() || id.equals(position.anchor()), "a node at the anchor of another");
         SortKey<N> key = ordered.keyOf(position);
         SortKey<N> last = parent.last == null ? null : parent.last.key();
-        check(last == null || last.compareTo(key) < 0, "positions that are not ascending");
+        check(last == null || last.compareTo(key) <= 0, "positions that are not ascending");
         return key;
     }
 

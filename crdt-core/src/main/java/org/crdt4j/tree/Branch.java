@@ -41,7 +41,7 @@ class Branch<N, V> {
 
     /** Inserts a node at its key if the children are ordered, and otherwise before a child or at the end. */
     void insert(Node<N, V> node, @Nullable Node<N, V> next) {
-        Node<N, V> before = ordered == null ? next : ordered.add(Objects.requireNonNull(node.key()), node);
+        Node<N, V> before = ordered == null ? next : ordered.add(node);
         Node<N, V> after = before == null ? last : before.previous;
         node.parent = this;
         node.previous = after;
@@ -58,9 +58,22 @@ class Branch<N, V> {
         }
     }
 
+    /** Puts the children in their order, after their sorting was suspended. */
+    void sort() {
+        Objects.requireNonNull(ordered).resume();
+        Node<N, V> child = first;
+        first = null;
+        last = null;
+        while (child != null) {
+            Node<N, V> next = child.next;
+            insert(child, null);
+            child = next;
+        }
+    }
+
     void remove(Node<N, V> node) {
         if (ordered != null) {
-            ordered.remove(Objects.requireNonNull(node.key()));
+            ordered.remove(node);
         }
         if (node.previous == null) {
             first = node.next;
@@ -90,9 +103,8 @@ class Branch<N, V> {
 
         /** Returns whether this node followed a sibling. */
         boolean isAfter(Before<N, V> sibling) {
-            return (key == null || sibling.key == null)
-                    ? SiblingOrder.isAfter(order, sibling.order)
-                    : key.compareTo(sibling.key) > 0;
+            int byKey = (key == null || sibling.key == null) ? 0 : key.compareTo(sibling.key);
+            return byKey != 0 ? byKey > 0 : SiblingOrder.isAfter(order, sibling.order);
         }
     }
 

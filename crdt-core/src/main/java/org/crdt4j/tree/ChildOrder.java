@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.PositionPath;
@@ -25,7 +27,8 @@ final class ChildOrder<N, V> {
 
     private final Map<N, PositionPath> labels = new HashMap<>();
     private final NavigableMap<PositionPath, N> anchors = new TreeMap<>();
-    private final NavigableMap<SortKey<N>, Node<N, V>> children = new TreeMap<>();
+    private final NavigableSet<Node<N, V>> children = new TreeSet<>(ChildOrder::compare);
+    private boolean isSuspended;
 
     /**
      * A position that can be compared with those of its siblings.
@@ -93,22 +96,43 @@ final class ChildOrder<N, V> {
         return new SortKey<>(anchor == null ? null : Objects.requireNonNull(labels.get(anchor)), position);
     }
 
-    /** Returns the child with a key; null if there is none. */
-    @Nullable
-    Node<N, V> get(SortKey<N> key) {
-        return children.get(key);
+    /* Only operations with the same dot have equal keys. */
+    private static <N, V> int compare(Node<N, V> one, Node<N, V> other) {
+        if (one == other) {
+            return 0;
+        }
+        int byKey = Objects.requireNonNull(one.key()).compareTo(Objects.requireNonNull(other.key()));
+        return byKey != 0 ? byKey : Objects.requireNonNull(one.order).compareTo(Objects.requireNonNull(other.order));
     }
 
-    /** Adds a child, and returns the one that follows it; null if it is the last. */
-    @Nullable
-    Node<N, V> add(SortKey<N> key, Node<N, V> child) {
-        children.put(key, child);
-        Map.Entry<SortKey<N>, Node<N, V>> next = children.higherEntry(key);
-        return next == null ? null : next.getValue();
+    boolean contains(Node<N, V> child) {
+        return children.contains(child);
     }
 
-    void remove(SortKey<N> key) {
-        children.remove(key);
+    /** Adds a child that has its key, and returns the one that follows it; null if it is the last, or if sorting is suspended. */
+    @Nullable
+    Node<N, V> add(Node<N, V> child) {
+        if (isSuspended) {
+            return null;
+        }
+        children.add(child);
+        return children.higher(child);
+    }
+
+    void remove(Node<N, V> child) {
+        children.remove(child);
+    }
+
+    /** Forgets the children, and takes none until {@link #resume}. Returns false if sorting was suspended already. */
+    boolean suspend() {
+        boolean wasSorted = !isSuspended;
+        isSuspended = true;
+        children.clear();
+        return wasSorted;
+    }
+
+    void resume() {
+        isSuspended = false;
     }
 
     int size() {

@@ -36,6 +36,8 @@ final class Forest<N, V> {
     /* counting adds O(depth) to each move, so it only starts when the size is first needed */
     private boolean isCounting;
     private @Nullable ChangeCollector<N, V> changes;
+    /* the parents whose children will be sorted after many steps; null while each step keeps them sorted */
+    private @Nullable List<Branch<N, V>> unsorted;
 
     /** An operation of the log with the data needed to undo it. */
     static final class Step<N, V> {
@@ -178,9 +180,9 @@ final class Forest<N, V> {
             /* The anchors stay even if the move is skipped, because later operations of its author refer to them. */
             ChildPosition<N> position = move.position().by(step.logged.stamp().dot());
             step.isPlaced = true;
-            step.isDone &= findKey(step, target, move.anchors(), position);
+            findKey(step, target, move.anchors(), position);
         } else if (target != null && target.ordered != null && step.isDone && step.isPlaced) {
-            step.isDone = findKey(step, target, List.of(), ChildPosition.ofAnchor(node.id));
+            findKey(step, target, List.of(), ChildPosition.ofAnchor(node.id));
         }
         if (!step.isDone) {
             return;
@@ -199,14 +201,33 @@ final class Forest<N, V> {
         }
     }
 
+    /**
+     * Runs code that does a number of steps, and undoes none. If there are more steps than nodes, as in loading, ordered children are sorted once at
+     * the end. No step depends on their order.
+     */
+    void applyMany(int count, Runnable steps) {
+        if (count <= nodes.size()) {
+            steps.run();
+            return;
+        }
+        List<Branch<N, V>> parents = new ArrayList<>();
+        unsorted = parents;
+        try {
+            steps.run();
+        } finally {
+            unsorted = null;
+            parents.forEach(Branch::sort);
+        }
+    }
+
     private FormerPlace<N> placeOf(Node<N, V> node) {
         SortKey<N> key = node.key();
         return new FormerPlace<>(
                 idOf(node.parent).orElse(null), key == null ? null : key.position(), orderedParents > 0);
     }
 
-    /** Gives a step its key, and its target the anchors for that. Returns false if the key is taken, which only a repeated dot can cause. */
-    private boolean findKey(Step<N, V> step, Branch<N, V> target, List<N> anchors, ChildPosition<N> position) {
+    /** Gives a step its key, and its target the anchors for that. */
+    private void findKey(Step<N, V> step, Branch<N, V> target, List<N> anchors, ChildPosition<N> position) {
         boolean isFirst = target.ordered == null;
         ChildOrder<N, V> ordered = target.ordered == null ? beginOrder(target) : target.ordered;
         if (isFirst || !anchors.isEmpty() || !ordered.hasAnchorOf(position)) {
@@ -219,9 +240,7 @@ final class Forest<N, V> {
             }
             step.anchoring = new Anchoring<>(isFirst, added);
         }
-        SortKey<N> key = ordered.keyOf(position);
-        step.order.key = key;
-        return ordered.get(key) == null;
+        step.order.key = ordered.keyOf(position);
     }
 
     private ChildOrder<N, V> beginOrder(Branch<N, V> parent) {
@@ -232,7 +251,7 @@ final class Forest<N, V> {
         parent.forEachChild(child -> {
             SortKey<N> key = ordered.keyOf(ChildPosition.ofAnchor(child.id));
             setKey(child, key);
-            ordered.add(key, child);
+            ordered.add(child);
         });
         parent.ordered = ordered;
         orderedParents++;
@@ -302,6 +321,9 @@ final class Forest<N, V> {
         if (isCounting) {
             count(node.parent, -(node.below + 1));
             count(to, node.below + 1);
+        }
+        if (unsorted != null && to != null && to.ordered != null && to.ordered.suspend()) {
+            unsorted.add(to);
         }
         if (node.parent != null) {
             node.parent.remove(node);
@@ -395,7 +417,7 @@ final class Forest<N, V> {
                 throw new IllegalStateException("node " + child.id + " is not where its parent has it");
             }
             SortKey<N> key = child.key();
-            if (key == null ? branch.ordered != null : branch.ordered == null || branch.ordered.get(key) != child) {
+            if (key == null ? branch.ordered != null : branch.ordered == null || !branch.ordered.contains(child)) {
                 throw new IllegalStateException("node " + child.id + " is not at its position");
             }
             if (before != null && !Before.of(child).isAfter(Before.of(before))) {

@@ -100,6 +100,10 @@ final class MoveLog<N, V> {
         state = null;
         int from = indexOf(unseen.get(0).stamp());
         List<Step<N, V>> after = from == steps.size() ? List.of() : undoFrom(from);
+        forest.applyMany(after.size() + unseen.size(), () -> redoMerged(after, unseen));
+    }
+
+    private void redoMerged(List<Step<N, V>> after, List<LoggedOperation<N, V>> unseen) {
         int next = 0;
         for (LoggedOperation<N, V> each : unseen) {
             while (next < after.size() && after.get(next).logged().compareTo(each) <= 0) {
@@ -270,7 +274,7 @@ final class MoveLog<N, V> {
         steps = new ArrayList<>();
         truncation = joined.truncation();
         base = joined.base();
-        joined.log().forEach(each -> redo(forest.stepOf(each)));
+        forest.applyMany(joined.log().size(), () -> joined.log().forEach(each -> redo(forest.stepOf(each))));
         state = joined;
         setAuthor(author.withoutOperations());
     }

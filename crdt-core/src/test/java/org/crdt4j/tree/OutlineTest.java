@@ -12,7 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Tagged;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
@@ -235,6 +239,18 @@ final class OutlineTest {
             assertEquals(List.of(), bob.importFrom(folder.resolve("export")));
             assertEquals("b a x c", lines(bob));
         }
+    }
+
+    @Test
+    void twoOperationsWithOneDotAndOnePath_loseNoNode() {
+        MovableTree<String, String> tree = new MovableTree<>();
+        List<TreeOperation<String, String>> both = List.of(tree.addTop("x", 0, ""), tree.addTop("y", 0, ""));
+        Dot dot = new Dot(ReplicaId.of(1), 1);
+        tree.effect(new Tagged<>(both.get(1), dot, VersionVector.empty(), HybridTimestamp.of(2, 0)));
+        assertEquals(List.of("y"), tree.tops());
+        tree.effect(new Tagged<>(both.get(0), dot, VersionVector.empty(), HybridTimestamp.of(1, 0)));
+        assertEquals(List.of("x", "y"), tree.tops());
+        tree.checkInvariants();
     }
 
     @Test
