@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.console;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Lets a command that runs as a service end cleanly on SIGTERM or Ctrl-C. Resources opened after this one in the same {@code try} are
@@ -41,7 +47,7 @@ public final class Termination implements AutoCloseable {
     }
 
     /* Runs in the shutdown hook; the process exits when this returns. */
-    private void terminate() {
+    void terminate() {
         requested.countDown();
         try {
             boolean unused = cleanedUp.await(patienceNanos, TimeUnit.NANOSECONDS);
@@ -57,6 +63,36 @@ public final class Termination implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * Waits like {@link #await()}, or for the end of an input. Another thread reads it, since a signal does not end a read.
+     *
+     * @return the number of bytes in the input; empty if it has not ended
+     * @throws IOException if it cannot be read
+     */
+    public OptionalLong awaitOrEndOf(InputStream in) throws IOException {
+        AtomicLong bytes = new AtomicLong(-1);
+        AtomicReference<IOException> failure = new AtomicReference<>();
+        Thread reader = new Thread(
+                () -> {
+                    try {
+                        bytes.set(in.transferTo(OutputStream.nullOutputStream()));
+                    } catch (IOException e) {
+                        failure.set(e);
+                    } finally {
+                        requested.countDown();
+                    }
+                },
+                "crdt-input");
+        reader.setDaemon(true);
+        reader.start();
+        await();
+        IOException unreadable = failure.get();
+        if (unreadable != null) {
+            throw unreadable;
+        }
+        return bytes.get() < 0 ? OptionalLong.empty() : OptionalLong.of(bytes.get());
     }
 
     @Override

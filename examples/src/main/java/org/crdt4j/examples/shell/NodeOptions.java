@@ -3,7 +3,6 @@ package org.crdt4j.examples.shell;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -15,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import org.crdt4j.examples.console.Cause;
@@ -150,7 +150,7 @@ public final class NodeOptions {
         }
     }
 
-    /** Says how to stop a demo, and waits: for the end of the input, or with {@link #SERVE} for a signal. */
+    /** Says how to stop a demo, and waits: for a signal, and without {@link #SERVE} also for the end of the input. */
     public static void awaitEnd(Options options, Termination end, InputStream in, PrintStream out, PrintStream err)
             throws IOException {
         if (options.has(SERVE)) {
@@ -158,7 +158,7 @@ public final class NodeOptions {
             end.await();
         } else {
             out.println("Press Ctrl-D or Ctrl-C to stop.");
-            if (in.transferTo(OutputStream.nullOutputStream()) == 0) {
+            if (end.awaitOrEndOf(in).equals(OptionalLong.of(0))) {
                 err.println(NO_INPUT);
             }
         }
