@@ -86,6 +86,8 @@ final class CommandHelp {
                     feed            posts in several groups, by time and in causal order
                     payments        confirmations of payments by several services
                     ride            positions of vehicles at three dispatch centres
+                    services        a whole service for rides, payments, a feed and a stock, on two nodes and one page; takes the options
+                                    of editor. The four above are replays; copy this one, from the package org.crdt4j.examples.service
                     editor          one text in several browser windows; takes --port PORT and --serve, and no --out
                     offline         shopping lists on two devices and a server, on one page; takes the options of editor
                     sql             the warehouse in spaces on SQLite; --jdbc URL takes your PostgreSQL, and leaves its tables there

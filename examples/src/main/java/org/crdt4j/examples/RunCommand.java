@@ -12,6 +12,7 @@ import org.crdt4j.examples.feed.FeedCommand;
 import org.crdt4j.examples.offline.OfflineCommand;
 import org.crdt4j.examples.payments.PaymentsCommand;
 import org.crdt4j.examples.ride.RideCommand;
+import org.crdt4j.examples.servicedemo.ServicesCommand;
 import org.crdt4j.examples.warehouse.KafkaWarehouseCommand;
 import org.crdt4j.examples.warehouse.SqlWarehouseCommand;
 import org.crdt4j.examples.warehouse.WarehouseCommand;
@@ -30,6 +31,9 @@ final class RunCommand {
 
     /** A server and two clients on one page. */
     private static final String OFFLINE = "offline";
+
+    /** The service to copy, on two nodes. */
+    private static final String SERVICES = "services";
 
     /** The warehouse with its books on Kafka. */
     private static final String KAFKA = "kafka";
@@ -65,6 +69,9 @@ final class RunCommand {
         if (options.get(0).equals(OFFLINE)) {
             return OfflineCommand.demo(options.subList(1, options.size()), out, err);
         }
+        if (options.get(0).equals(SERVICES)) {
+            return ServicesCommand.demo(options.subList(1, options.size()), out, err);
+        }
         if (options.get(0).equals(KAFKA)) {
             return KafkaWarehouseCommand.demo(options.subList(1, options.size()), out, err);
         }
@@ -86,7 +93,9 @@ final class RunCommand {
     /** Appends the names of the examples to a usage line. */
     static String named(String options) {
         return options + "; NAME is one of " + String.join(", ", SYSTEMS.keySet())
-                + (options.contains(DEMO_OPTIONS) ? ", " + SQL + ", " + KAFKA + ", " + OFFLINE + ", or " + EDITOR : "");
+                + (options.contains(DEMO_OPTIONS)
+                        ? ", " + String.join(", ", SERVICES, SQL, KAFKA, OFFLINE) + ", or " + EDITOR
+                        : "");
     }
 
     private static int usage(String command, PrintStream err) {
