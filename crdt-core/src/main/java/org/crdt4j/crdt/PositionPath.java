@@ -130,7 +130,7 @@ public final class PositionPath implements Comparable<PositionPath> {
     public static PositionPath between(
             @Nullable PositionPath left, @Nullable PositionPath right, Dot event, long previous) {
         long latest = Math.max(ownNumber(left, event), ownNumber(right, event));
-        boolean isInRow = latest >= 0 && previous - latest <= ROW;
+        boolean isInRow = latest >= 0 && previous - latest <= ROW && !isRowEnded(left, right, event);
         PositionPath next = isInRow ? nextInGrid(left, right, event) : null;
         if (next != null) {
             return next;
@@ -148,6 +148,18 @@ public final class PositionPath implements Comparable<PositionPath> {
         return found.path.size() <= DEEP || continuesRun || isAtEndOfGrid(left, shared) || isAtEndOfGrid(right, shared)
                 ? found
                 : found.inNewGrid(event);
+    }
+
+    /**
+     * Returns whether another replica has attached one neighbour below the other, deep in a path. A new position cannot be attached to the
+     * replica's own then, so a longer path would not keep a row together.
+     */
+    private static boolean isRowEnded(@Nullable PositionPath left, @Nullable PositionPath right, Dot event) {
+        if (left == null || right == null) {
+            return false;
+        }
+        PositionPath lower = right.isBelow(left, true) ? right : left.isBelow(right, false) ? left : null;
+        return lower != null && lower.path.size() > DEEP && !lower.last().isBy(event.replica());
     }
 
     /**

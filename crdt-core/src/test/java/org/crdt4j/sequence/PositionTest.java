@@ -140,6 +140,18 @@ class PositionTest {
         assertTrue(longest(positions) < most, longest(positions) + " bytes");
     }
 
+    /* Each writer counts its own events, so each insert is beside the writer's previous one. */
+    @ParameterizedTest
+    @CsvSource({"2, 2", "2, 4", "3, 2", "3, 4"})
+    void writersInStrictTurns_takeLittleMoreEach_betweenTheLatestInserts(int writers, int period) {
+        List<Position> positions = new ArrayList<>();
+        for (int done = 0, index = 0; done < 1_000; done++) {
+            insert(positions, index, event(done % writers, 1 + done / writers));
+            index += done % period < period / 2 ? 1 : 0;
+        }
+        assertTrue(longest(positions) < 900, longest(positions) + " bytes");
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 0", "1, 1", "3, 0", "3, 1"})
     void insertsOnOneSide_stopGrowing_alsoInAGapThatWasDividedOften(int writers, int side) {
