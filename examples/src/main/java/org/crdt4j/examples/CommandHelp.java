@@ -148,7 +148,7 @@ final class CommandHelp {
                   --max-awareness SIZE    how much awareness a connection may keep in a document (default: 60000)
                   --max-per-socket COUNT  how many documents Hocuspocus may open on one socket (default: 100)
                   --memory SIZE           the heap for all open documents (default: a quarter of the maximum)
-                It runs until SIGTERM or Ctrl-C. docs/integrations/yjs-serve.md has the requests and the answers.
+                It runs until SIGTERM or Ctrl-C. docs/extensions/yjs/serve.md has the requests and the answers.
                 """),
             Map.entry("import", """
                   --from URL|DIR    a database of Hocuspocus, as jdbc:sqlite:FILE or jdbc:postgresql://..., or a folder of updates

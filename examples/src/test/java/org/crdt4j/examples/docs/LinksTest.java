@@ -21,7 +21,7 @@ final class LinksTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
     private static final Pattern FOR_USERS = Pattern.compile(
-            "README\\.md|docs/((tutorial|eventual).*\\.md|(types|guide|operate|integrations|reference)/.*)");
+            "README\\.md|docs/((tutorial|eventual).*\\.md|(types|guide|operate|extensions|reference)/.*)");
     private static final String DESIGN = "/docs/internals/design";
 
     /* Allows annotations such as @SpringBootTest, and links to the source of an example. */

@@ -24,7 +24,10 @@ final class VersionOnPagesTest {
                         Files.readString(REPOSITORY.resolve("pom.xml")))
                 .get(0);
         for (String page : List.of(
-                "README.md", "docs/tutorial.md", "docs/tutorial-offline.md", "docs/integrations/spring-boot.md")) {
+                "README.md",
+                "docs/tutorial.md",
+                "docs/extensions/devices/tutorial.md",
+                "docs/extensions/spring-boot.md")) {
             String text = Files.readString(REPOSITORY.resolve(page));
             Set<String> named = new TreeSet<>(all("<artifactId>crdt[^<]+</artifactId>\\s*<version>([^<]+)<", text));
             named.addAll(all("org\\.crdt4j:crdt-[a-z]+:([^\"]+)\"", text));

@@ -18,7 +18,7 @@ import org.crdt4j.testkit.spaces.TestClient;
 import org.crdt4j.testkit.spaces.TestServer;
 import org.junit.jupiter.api.Test;
 
-/** The code of docs/guide/application-tests.md. */
+/** The code of docs/guide/application-tests.md and docs/extensions/devices/testing.md. */
 class ApplicationTestsTest {
 
     @Test

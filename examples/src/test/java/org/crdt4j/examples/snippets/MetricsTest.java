@@ -12,7 +12,7 @@ import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** The snippet about metrics of docs/operate/production.md. */
+/** The snippet about metrics of docs/operate/monitoring.md. */
 final class MetricsTest {
 
     @Test

@@ -19,7 +19,7 @@ final class PageScriptsTest {
         String scripts =
                 Files.readString(Path.of("src/test/js/editor.js")) + Files.readString(Path.of("src/test/js/tiptap.js"));
         List<String> blocks = Pattern.compile("```js\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/integrations/yjs.md")))
+                .matcher(Files.readString(Path.of("../docs/extensions/yjs/README.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

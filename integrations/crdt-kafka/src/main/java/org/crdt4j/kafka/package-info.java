@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Objects over shards on Apache Kafka, for more data than fits into one process. Start with {@link org.crdt4j.kafka.KafkaObjects}. The page
- * docs/integrations/kafka.md has the settings and the operations.
+ * docs/extensions/kafka.md has the settings and the operations.
  */
 @NullMarked
 package org.crdt4j.kafka;

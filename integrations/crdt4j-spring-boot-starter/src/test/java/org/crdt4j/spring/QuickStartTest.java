@@ -100,7 +100,7 @@ final class QuickStartTest {
 
     @Test
     void settingsForTests_keepContextsApartFromEachOtherAndFromARunningInstance() throws IOException {
-        String page = Files.readString(Path.of("../../docs/integrations/spring-boot.md"));
+        String page = Files.readString(Path.of("../../docs/extensions/spring-boot.md"));
         Matcher block = Pattern.compile("(?s)## Tests.*?```yaml(.*?)```").matcher(page);
         assertTrue(block.find());
         Path ofTests = Files.writeString(directory.resolve("test.yaml"), block.group(1));

@@ -199,7 +199,7 @@ class PageTest {
     @Test
     fun thePageShowsTheseSnippetsAndNoOtherKotlin() {
         val snippets = SOURCES.walk().filter { it.isFile }.flatMap { all("(?ms)^// snippet: [\\w-]+\n(.*?)^// end", it.readText()) }
-        val page = File("../../docs/integrations/kotlin.md").readText()
+        val page = File("../../docs/extensions/kotlin.md").readText()
 
         assertEquals(snippets.sorted().toList(), all("(?ms)^```kotlin\n(.*?)^```", page).sorted())
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Answers the webhooks of `crdt serve editors`; see yjs-serve.md.
+// Answers the webhooks of `crdt serve editors`; see serve.md.
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { createServer } from 'node:http'
 import { buffer } from 'node:stream/consumers'
