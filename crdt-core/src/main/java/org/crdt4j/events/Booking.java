@@ -31,9 +31,11 @@ record Booking(
     static final int OVERSOLD = 1;
     static final int HANDLED = 2;
 
+    /* It follows the number of the bookings. Release 0.8.0 would skip another first number, and fold a balance without these units.
+     * It throws at this one instead, before it shows or settles anything. */
     private static final int LAYOUT_OF_ADJUSTMENT = 8;
 
-    static final Layout<Booking> LAYOUT = new Layout<>(4, LAYOUT_OF_ADJUSTMENT, Booking::read);
+    static final Layout<Booking> LAYOUT = new Layout<>(4, Booking::read);
 
     private static final Comparator<Booking> PRECEDENCE = Comparator.<Booking, Boolean>comparing(
                     booking -> booking.units == 0)
@@ -42,12 +44,15 @@ record Booking(
             .thenComparingLong(Booking::cancellableMillis);
 
     private static Booking read(List<?> stored) {
-        Instant time = (Instant) stored.get(1);
-        int units = (Integer) stored.get(2);
-        return stored.get(0).equals(LAYOUT_OF_ADJUSTMENT)
-                ? new Booking(time, units, 0, null, OPEN, true)
+        return stored.get(1).equals(LAYOUT_OF_ADJUSTMENT)
+                ? new Booking((Instant) stored.get(2), (Integer) stored.get(3), 0, null, OPEN, true)
                 : new Booking(
-                        time, units, (Long) stored.get(3), (Instant) stored.get(4), (Integer) stored.get(5), false);
+                        (Instant) stored.get(1),
+                        (Integer) stored.get(2),
+                        (Long) stored.get(3),
+                        (Instant) stored.get(4),
+                        (Integer) stored.get(5),
+                        false);
     }
 
     static String key(String article, String id, String kind) {
@@ -114,7 +119,7 @@ record Booking(
     @Override
     public List<?> stored() {
         return isAdjustment
-                ? LAYOUT.variantOf(time, units)
+                ? LAYOUT.of(LAYOUT_OF_ADJUSTMENT, time, units)
                 : LAYOUT.of(time, units, cancellableMillis, cancelled, stage);
     }
 }

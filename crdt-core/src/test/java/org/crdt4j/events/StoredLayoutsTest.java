@@ -100,7 +100,7 @@ final class StoredLayoutsTest {
         cases.delete();
         Stock stock = Stock.of(world.a, "events", Replicas.LATENESS, Replicas.DAY);
         stock.adjust("a", "k", 3, FIRST);
-        assertStored("a/k/adjustment", 8, FIRST, 3);
+        assertStored("a/k/adjustment", 4, 8, FIRST, 3);
         stock.order("a", "k", 2, SECOND);
         world.pass(Replicas.DAY);
         stock.withShipments((key, order) -> {}).upkeep(world.now, (key, order) -> {});
