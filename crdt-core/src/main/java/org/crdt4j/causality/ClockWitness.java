@@ -30,6 +30,11 @@ public interface ClockWitness {
         return 0;
     }
 
+    /** {@return whether this is the server of a device, whose own clock is never trusted} */
+    default boolean isServer() {
+        return false;
+    }
+
     /** {@return whether the clock may be behind by more than a tolerance} */
     default boolean mayBeBehind(long tolerance) {
         return error(tolerance) < 0;

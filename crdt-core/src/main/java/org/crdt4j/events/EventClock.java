@@ -23,6 +23,11 @@ record EventClock(ReplicatedObject<?, ?, ?> object, Lateness lateness) {
         return error() == 0 ? now() : Instant.EPOCH;
     }
 
+    /** Like {@link #unlessWrong}, but at a device no later than the time of its server. */
+    Instant forSettling() {
+        return object.clockWitness().isServer() ? confirmed() : unlessWrong();
+    }
+
     /** Returns the present time, or that of the peers if the clock was seen to be ahead. */
     Instant notAhead() {
         return now().minusMillis(Math.max(0, error()));

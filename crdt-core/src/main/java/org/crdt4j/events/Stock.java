@@ -99,7 +99,7 @@ public final class Stock {
      * Records a correction, such as a loss or the difference that a stock count has found. It applies whatever the stock
      * is, and earlier orders stay served. So {@link #available} is negative while units are owed.
      *
-     * <p><b>Call it only once no replica runs release 0.8.0</b>, which would leave it out of the balance.
+     * <p>Call it only once no replica runs release 0.8.0. There, the reads, the orders and the upkeep of this stock would throw.
      *
      * @param units what is added to the stock: negative for a loss, and 0 for a count that was right
      */
@@ -228,7 +228,7 @@ public final class Stock {
     }
 
     private Instant settledBefore(Instant completeAsOf) {
-        return table.lateness.closedBefore(table.clock.unlessWrong(), completeAsOf);
+        return table.lateness.closedBefore(table.clock.forSettling(), completeAsOf);
     }
 
     /** {@return the number of settled orders whose action has not succeeded yet: the oversold ones, and the {@linkplain #withShipments shipments}} */
@@ -241,6 +241,7 @@ public final class Stock {
     /**
      * Calls a listener when {@link #get} shows something else for an order, also after a change from a peer: it has come,
      * is cancelled or is forgotten, or another event has changed whether it is served. Settling changes none of these.
+     * The ID of a change is that of the order, which lines of several articles may share. The order in the change has the article.
      *
      * @throws IllegalStateException inside a transaction
      */
@@ -278,7 +279,8 @@ public final class Stock {
     /**
      * Settles the orders that no event can precede any more, acts on the oversold ones, and folds the events that are
      * older by {@code keep} into balances. Call it periodically at each replica. It visits each article, without the
-     * replica's lock. A node whose clock is far from those of its peers settles nothing.
+     * replica's lock. A node whose clock is far from those of its peers settles nothing, and a device goes by the last
+     * time that its server has told it.
      *
      * <p>If this replica lacks an event in spite of {@code completeAsOf}, that event still counts when it arrives within
      * {@code keep}. Further orders can then be oversold, even shipped ones, but none that was named is served again.

@@ -65,6 +65,11 @@ public final class HostSettings {
         }
 
         @Override
+        public boolean isServer() {
+            return true;
+        }
+
+        @Override
         public boolean mayBeBehind(long tolerance) {
             long time = told.getAsLong();
             return time == 0 || time - clock.millis() > tolerance;

@@ -107,8 +107,12 @@ final class Completeness {
             List<String> absent = new ArrayList<>(expected);
             absent.remove(driver.participant().name());
             others.values().forEach(absent::remove);
-            if (hasData && absent.isEmpty() && catchUp(others.keySet(), deadline)) {
-                driver.clocks().ifPresent(clocks -> compare(clocks, others.size(), deadline));
+            if (hasData
+                    && absent.isEmpty()
+                    && catchUp(others.keySet(), deadline)
+                    && driver.clocks()
+                            .map(clocks -> compare(clocks, others.size(), deadline))
+                            .orElse(true)) {
                 prove(others.values(), start);
                 return;
             }
@@ -123,14 +127,16 @@ final class Completeness {
         }
     }
 
-    /* The caller is about to decide by the time, so a clock that has jumped must be noticed first. */
-    private void compare(PeerClocks clocks, int members, long deadline) {
+    /* The caller is about to decide by the time, so a clock that has jumped must be noticed first. Returns false if no peer has replied
+     * to such a clock. */
+    private boolean compare(PeerClocks clocks, int members, long deadline) {
         if (members == 0) {
             clocks.alone();
-            return;
+            return true;
         }
         long end = System.nanoTime() + Math.min(COMPARISON_NANOS, deadline - System.nanoTime());
         boolean asks = clocks.needsComparison();
+        boolean isUnanswered = false;
         while (asks) {
             long before = clocks.reports();
             int asked = sendDigests();
@@ -138,7 +144,9 @@ final class Completeness {
                 driver.awaitUntil(COMPARISON_REVIEW, driver::hasLeft);
             }
             asks = asked > 0 && clocks.needsProof() && mayWait(end);
+            isUnanswered = asked > 0 && clocks.reports() == before;
         }
+        return !(isUnanswered && clocks.hasJumpedAhead());
     }
 
     private boolean mayWait(long end) {

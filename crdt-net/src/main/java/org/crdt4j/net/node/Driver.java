@@ -85,7 +85,7 @@ final class Driver {
         log = new NodeLog(self.name(), setup.config().cluster(), this::now);
         loopback = new LoopbackCheck(log.formation());
         this.recorder = recorder;
-        clocks = self.newPeerClocks();
+        clocks = self.newPeerClocks(!setup.config().seeds().isEmpty());
         this.listeners = List.copyOf(listeners);
         listenerThread = new ListenerThread(setup.threads());
         long nonce = OlderNodes.nonce(setup.random().nextLong());

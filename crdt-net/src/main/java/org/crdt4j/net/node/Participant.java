@@ -111,7 +111,7 @@ interface Participant {
     }
 
     /** Returns a new comparison of the replica's clock with those of its peers, if it has a clock. */
-    default Optional<PeerClocks> newPeerClocks() {
+    default Optional<PeerClocks> newPeerClocks(boolean hasSeeds) {
         return Optional.empty();
     }
 
@@ -262,8 +262,8 @@ interface Participant {
         }
 
         @Override
-        public Optional<PeerClocks> newPeerClocks() {
-            return Optional.of(new PeerClocks(replica));
+        public Optional<PeerClocks> newPeerClocks(boolean hasSeeds) {
+            return Optional.of(new PeerClocks(replica, hasSeeds));
         }
 
         @Override

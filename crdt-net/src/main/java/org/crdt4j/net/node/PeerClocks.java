@@ -32,7 +32,7 @@ final class PeerClocks implements ClockWitness {
     /* A smaller difference is no reason to ask again. */
     private static final long SMALL = TimeUnit.MINUTES.toMillis(1);
 
-    /* A node that has data of others waits so long for its first report. */
+    /* A node that has seeds or data of others waits so long for its first report. */
     private static final long START = TimeUnit.MINUTES.toMillis(1);
 
     private static final long FRESH = TimeUnit.MINUTES.toMillis(10);
@@ -50,6 +50,7 @@ final class PeerClocks implements ClockWitness {
     private record Sample(long lead, long tick) {}
 
     private final Replica replica;
+    private final boolean hasSeeds;
     private final long startedAt;
 
     /* by the numbers of the peers, the oldest first */
@@ -72,7 +73,8 @@ final class PeerClocks implements ClockWitness {
     private boolean isKnownAlone;
     private boolean isLogged;
 
-    PeerClocks(Replica replica) {
+    PeerClocks(Replica replica, boolean hasSeeds) {
+        this.hasSeeds = hasSeeds;
         this.replica = replica;
         startedAt = tick();
     }
@@ -134,7 +136,7 @@ final class PeerClocks implements ClockWitness {
                 return Math.max(0, now - Math.max(0, lead + jump(now)));
             } else if (isKnownAlone || tick() - startedAt > START) {
                 return now;
-            } else if (hasMetPeer) {
+            } else if (hasMetPeer || hasSeeds) {
                 return 0;
             }
         }
@@ -184,6 +186,11 @@ final class PeerClocks implements ClockWitness {
     synchronized boolean needsComparison() {
         isUsed = true;
         return isInDoubt();
+    }
+
+    /** Returns whether the clock has jumped forward since the last report. */
+    synchronized boolean hasJumpedAhead() {
+        return hasSamples() && jump(wall()) > SMALL;
     }
 
     /** Returns whether the last reports show an error that further ones have to prove. */

@@ -17,11 +17,13 @@ final class PeerClocksTest {
     private static final ReplicaId PEER = ReplicaId.of(2);
 
     private long elapsed;
-    private final PeerClocks clocks = new PeerClocks(Replica.builder("eu")
-            .id(ReplicaId.of(1))
-            .time((InstantSource) () -> Instant.ofEpochMilli(START + elapsed))
-            .ticker(() -> TimeUnit.MILLISECONDS.toNanos(elapsed))
-            .open());
+    private final PeerClocks clocks = new PeerClocks(
+            Replica.builder("eu")
+                    .id(ReplicaId.of(1))
+                    .time((InstantSource) () -> Instant.ofEpochMilli(START + elapsed))
+                    .ticker(() -> TimeUnit.MILLISECONDS.toNanos(elapsed))
+                    .open(),
+            false);
 
     @Test
     void lateReport_holdsBackDropping_butOnlySeveralProveAnError() {

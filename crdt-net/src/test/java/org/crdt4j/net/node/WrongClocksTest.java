@@ -14,6 +14,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.locks.LockSupport;
+import org.crdt4j.causality.ClockWitness;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.Cases;
 import org.crdt4j.events.Feed;
@@ -22,6 +24,7 @@ import org.crdt4j.events.LatestValues;
 import org.crdt4j.events.Stock;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
+import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -180,6 +183,64 @@ final class WrongClocksTest extends LiveNodes {
         elapsed = Duration.ofSeconds(61);
         dropOld(us);
         assertEquals(Set.of("pending", "open order"), data(us));
+    }
+
+    @Test
+    void nodeThatStartsWithSeeds_waitsAMinuteForAPeer_evenIfAllDataIsItsOwn() {
+        GossipNode eu = node("eu");
+        network.cutOff(eu.address());
+        Replica us = replica("us");
+        record(us);
+        errors.put("us", YEAR);
+        node(us, eu);
+        dropOld(us);
+        assertEquals(ALL_DATA, data(us));
+        elapsed = Duration.ofSeconds(61);
+        dropOld(us);
+        assertEquals(Set.of("pending", "open order"), data(us));
+    }
+
+    /* So it is after a laptop has slept, after a step of NTP, and in a test that sets the time but no ticker. */
+    @Test
+    void allClocksJump_andTheUpkeepGoesOnAfterCompleteAsOf() {
+        GossipNode eu = node("eu");
+        record(eu.replica());
+        GossipNode us = node("us", eu);
+        upkeep(us);
+        errors.putAll(Map.of("eu", YEAR, "us", YEAR));
+        upkeep(us);
+        assertEquals(Set.of(), data(us.replica()));
+    }
+
+    @Test
+    void allClocksJump_andTheUpkeepGoesOnByItself() {
+        GossipNode eu = start(builder(Participant.of(replica("eu"))).transport(network.transport()));
+        record(eu.replica());
+        GossipNode us = start(builder(Participant.of(replica("us"))).transport(network.transport()), eu);
+        assertEquals(START, us.completeAsOf(List.of("eu", "us"), TIMEOUT));
+        errors.putAll(Map.of("eu", YEAR, "us", YEAR));
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        while (data(us.replica()).size() > 2 && System.nanoTime() < end) {
+            dropOld(us.replica());
+            LockSupport.parkNanos(1_000_000);
+        }
+        assertEquals(Set.of("pending", "open order"), data(us.replica()));
+    }
+
+    @Test
+    void completeAsOf_doesNotFollowAJump_whileNoPeerTellsItsTime() {
+        GossipNode eu = node("eu");
+        GossipNode us = node("us", eu);
+        ClockWitness witness =
+                us.replica().object("any", MultiValueRegister.type()).clockWitness();
+        do {
+            assertEquals(START, us.completeAsOf(names, TIMEOUT));
+        } while (witness.confirmed(START.toEpochMilli()) == 0);
+        us.replica().witnessClockBy(ClockWitness.NONE); // no report reaches the node's witness
+        errors.put("us", YEAR);
+        assertEquals(START, us.completeAsOf(names, Duration.ofMillis(200)));
+        us.replica().witnessClockBy(witness);
+        assertEquals(START.plus(YEAR), us.completeAsOf(names, TIMEOUT));
     }
 
     @Test
