@@ -260,6 +260,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../integrations/crdt-jdbc/src/test-support/java</source>
+                <source>${project.basedir}/../crdt-core/src/test-support/java/org/crdt4j/systems</source>
               </sources>
             </configuration>
           </execution>

@@ -9,13 +9,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.net.transport.InMemoryNetwork;
+import org.crdt4j.systems.Application;
+import org.crdt4j.systems.Outbox;
+import org.crdt4j.systems.Traffic;
 
 /**
  * Three nodes that run applications on virtual time, with the same faults in every ten days. The first node is never killed, so that its
@@ -35,6 +37,8 @@ final class Cluster implements AutoCloseable {
     private final List<Node> connected = new ArrayList<>();
     private final List<Traffic> traffics = new ArrayList<>();
     private final Outbox outbox = new Outbox();
+    private final List<Duration> clockErrors =
+            new ArrayList<>(List.of(Duration.ofHours(5), Duration.ofDays(10), Duration.ofHours(-5)));
     private boolean killsInNextAction;
     private int step;
     private int lastFault;
@@ -46,8 +50,9 @@ final class Cluster implements AutoCloseable {
         }
         for (int number = 0; number < Node.NAMES.size(); number++) {
             nodes.add(new Node(number, directories, network, time));
-            nodes.get(number).start(random.nextLong());
+            nodes.get(number).start(random.nextLong(), traffics);
         }
+        Collections.shuffle(clockErrors, random);
         heal();
     }
 
@@ -58,7 +63,7 @@ final class Cluster implements AutoCloseable {
             traffics.forEach(traffic -> traffic.produce(time.get().plus(STEP)));
             takeStep();
             if (step % stepsOfACheck == 0) {
-                running().forEach(this::check);
+                checkAll();
             }
         }
     }
@@ -68,18 +73,27 @@ final class Cluster implements AutoCloseable {
         for (int left = 3 * STEPS_A_DAY; left > 0; left--) {
             takeStep();
         }
-        nodes.forEach(this::check);
-        Node node = nodes.get(0);
-        Set<String> required = new HashSet<>();
-        Set<String> allowed = new HashSet<>();
+        checkAll();
         for (Traffic traffic : traffics) {
-            required.addAll(traffic.application.requiredActions(node, traffic.ledgerOf(node)));
-            allowed.addAll(traffic.application.allowedActions(node, traffic.ledgerOf(node)));
             assertEquals(Set.of(Arrival.values()), traffic.answers().keySet());
-            System.out.println(traffic.application.getClass().getSimpleName() + ": " + traffic.answers());
+            System.out.println(traffic);
         }
         System.out.println(outbox);
-        outbox.checkEnd(required, allowed);
+        outbox.checkEnd(nodes.get(0), traffics);
+        outbox.checkThatAnActionWasKilled();
+    }
+
+    /** Deletes each object at some node, and uses it again for a day. The nodes have to agree again on which of them acts. */
+    void deleteAndGoOn() throws InterruptedException {
+        traffics.forEach(traffic -> traffic.delete(nodes.get(random.nextInt(nodes.size()))));
+        exchange();
+        checkAll();
+        lastFault = step;
+        for (int left = STEPS_A_DAY; left > 0; left--) {
+            traffics.forEach(traffic -> traffic.produce(time.get().plus(STEP)));
+            takeStep();
+            checkAll();
+        }
     }
 
     Node.Size measure() {
@@ -98,6 +112,11 @@ final class Cluster implements AutoCloseable {
             case 50 -> cutOff(nodes.get(random.nextInt(nodes.size())));
             case 80 -> cutOff(victim);
             case 81 -> victim.kill(); // it has events that no other node has
+            case 40, 70, 100 -> {
+                Collections.rotate(clockErrors, 1);
+                nodes.get(random.nextInt(nodes.size())).setClockError(clockErrors.get(0));
+            }
+            case 45, 75, 105 -> nodes.forEach(node -> node.setClockError(Duration.ZERO));
             case 33, 92 -> restart();
             case 34, 65, 93 -> heal();
             default -> {}
@@ -112,7 +131,7 @@ final class Cluster implements AutoCloseable {
     private void restart() {
         for (Node node : nodes) {
             if (!node.isRunning()) {
-                node.start(random.nextLong());
+                node.start(random.nextLong(), traffics);
                 outbox.restarted(node);
             }
         }
@@ -132,12 +151,16 @@ final class Cluster implements AutoCloseable {
     private void takeStep() throws InterruptedException {
         step++;
         boolean isWhole = connected.size() == nodes.size();
-        if (!isWhole || killsInNextAction) {
+        if (!isWhole || killsInNextAction || nodes.stream().anyMatch(Node::hasWrongClock)) {
             lastFault = step;
         }
         time.updateAndGet(now -> now.plus(STEP));
         List<Node> running = new ArrayList<>(running());
-        traffics.forEach(traffic -> traffic.deliver(time.get(), running));
+        /* A node whose clock is behind would accept events after their orders are settled, which the manual warns of. */
+        List<Node> consumers = running.stream()
+                .filter(node -> !node.now().isBefore(node.rightTime()))
+                .toList();
+        traffics.forEach(traffic -> traffic.deliver(time.get(), consumers));
         running.forEach(node -> node.catchUp(isWhole));
         exchange();
         if (killsInNextAction) {
@@ -151,8 +174,10 @@ final class Cluster implements AutoCloseable {
     private void upkeep(Node node) {
         try {
             for (Traffic traffic : traffics) {
-                traffic.application.upkeep(node, (key, subject) -> act(node, key), traffic::send);
+                traffic.upkeep(node, (key, subject) -> act(node, key));
             }
+        } catch (AssertionError wrong) {
+            throw at(node, wrong);
         } catch (IllegalStateException closed) {
             if (node.isRunning()) {
                 throw closed;
@@ -181,17 +206,24 @@ final class Cluster implements AutoCloseable {
         traffics.forEach(traffic -> traffic.exchanged(connected));
     }
 
-    private void check(Node node) {
+    private void checkAll() throws InterruptedException {
+        for (Node node : running()) {
+            check(node);
+        }
+    }
+
+    private AssertionError at(Node node, AssertionError wrong) {
+        return new AssertionError("seed " + seed + ", step " + step + ", " + node + ": " + wrong.getMessage(), wrong);
+    }
+
+    private void check(Node node) throws InterruptedException {
         try {
             for (Traffic traffic : traffics) {
-                List<Event> ledger = traffic.ledgerOf(node);
-                traffic.application.check(node, ledger);
-                outbox.checkProgress(node, traffic.application.requiredActions(node, ledger), step);
+                traffic.check(node, outbox, step);
             }
             assertEquals(0, node.divergences());
         } catch (AssertionError wrong) {
-            throw new AssertionError(
-                    "seed " + seed + ", step " + step + ", " + node + ": " + wrong.getMessage(), wrong);
+            throw at(node, wrong);
         }
     }
 

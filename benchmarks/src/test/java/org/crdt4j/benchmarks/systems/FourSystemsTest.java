@@ -4,11 +4,16 @@ package org.crdt4j.benchmarks.systems;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import org.crdt4j.systems.Application;
+import org.crdt4j.systems.Forum;
+import org.crdt4j.systems.Payments;
+import org.crdt4j.systems.Rides;
+import org.crdt4j.systems.Warehouse;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rides, payments, a feed and a stock as services on a {@link Cluster}, with kills, partitions, wrong clocks and repeated events. */
+/** Rides, payments, a feed and a stock as services on a {@link Cluster}, with kills, partitions, wrong clocks, outages of the consumers and repeated events. */
 final class FourSystemsTest {
 
     /* A killed node continues under a new incarnation, which stays in the versions of all objects, whatever their type. */
@@ -38,7 +43,7 @@ final class FourSystemsTest {
 
     @Test
     @Tag("slow")
-    void stock_namesExactlyTheOversoldOrders() throws InterruptedException {
+    void stock_shipsExactlyTheServedOrders_andNamesTheOversoldOnes() throws InterruptedException {
         runBriefly(new Warehouse());
     }
 
@@ -46,6 +51,7 @@ final class FourSystemsTest {
         try (Cluster cluster = new Cluster(directories, application)) {
             cluster.run(10, 1);
             cluster.finish();
+            cluster.deleteAndGoOn();
         }
     }
 

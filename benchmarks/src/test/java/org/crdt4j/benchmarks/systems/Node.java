@@ -2,6 +2,7 @@
 package org.crdt4j.benchmarks.systems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.lang.reflect.Proxy;
@@ -14,16 +15,22 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.crdt4j.causality.ClockWitness;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.storage.Durability;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.net.transport.InMemoryNetwork;
+import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Storage;
+import org.crdt4j.systems.Site;
+import org.crdt4j.systems.Traffic;
 import org.openjdk.jol.info.GraphLayout;
 
 /** A process with a directory, a gossip node and a clock that is off by some seconds. Its replica has the default settings. */
-final class Node {
+final class Node implements Site {
 
     static final List<String> NAMES = List.of("dublin", "madrid", "oslo");
     static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -31,7 +38,9 @@ final class Node {
     private final int number;
     private final Path directory;
     private final InMemoryNetwork network;
+    private final InstantSource rightClock;
     private final InstantSource clock;
+    private final AtomicReference<Duration> error = new AtomicReference<>(Duration.ZERO);
     private final AtomicInteger divergences = new AtomicInteger();
     private Storage storage;
     private Replica replica;
@@ -45,21 +54,25 @@ final class Node {
         this.number = number;
         this.directory = directories.resolve(NAMES.get(number));
         this.network = network;
-        this.clock = InstantSource.offset(time::get, Duration.ofSeconds(25L * (number - 1)));
+        InstantSource right = InstantSource.offset(time::get, Duration.ofSeconds(25L * (number - 1)));
+        AtomicReference<Duration> offset = error;
+        this.rightClock = right;
+        this.clock = () -> right.instant().plus(offset.get());
     }
 
     /* Nothing in the replica may refer to the test, or the ledger would count as its heap. */
-    void start(long seed) {
-        InstantSource time = clock;
+    void start(long seed, List<Traffic> traffics) {
+        InstantSource time = rightClock;
         AtomicInteger diverged = divergences;
         storage = DurableStorage.open(directory, Durability.PROCESS_CRASH);
         replica = Replica.builder(toString())
                 .storage(replica == null ? storage : crashed(storage))
-                .time(time)
+                .time(clock)
                 .ticker(() -> time.millis() * 1_000_000)
                 .random(new Random(seed))
                 .open();
         replica.onDivergence(divergence -> diverged.incrementAndGet());
+        traffics.forEach(traffic -> traffic.started(this));
         connect();
     }
 
@@ -102,11 +115,32 @@ final class Node {
         return replica;
     }
 
-    Instant now() {
+    @Override
+    public ReplicaObjects objects() {
+        return replica;
+    }
+
+    @Override
+    public void atomically(String name, Consumer<ReplicaObjects> changes) {
+        replica.update(changes);
+    }
+
+    void setClockError(Duration newError) {
+        error.set(newError);
+    }
+
+    @Override
+    public Instant rightTime() {
+        return rightClock.instant();
+    }
+
+    @Override
+    public Instant now() {
         return clock.instant();
     }
 
-    Instant completeAsOf() {
+    @Override
+    public Instant completeAsOf() {
         return completeAsOf;
     }
 
@@ -119,6 +153,21 @@ final class Node {
         Instant expected = isWhole ? now() : completeAsOf;
         completeAsOf = gossip.completeAsOf(NAMES, isWhole ? PATIENCE : Duration.ofMillis(1));
         assertEquals(expected, completeAsOf);
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (isWhole && !knowsItsClock()) {
+            assertTrue(System.nanoTime() < end, () -> this + " misjudges its clock");
+            assertEquals(expected, gossip.completeAsOf(NAMES, PATIENCE));
+        }
+    }
+
+    /* The time jumps by a step, so a report that is on its way then looks like that of a wrong clock until the next one has come. */
+    private boolean knowsItsClock() {
+        ClockWitness witness =
+                replica.object("clock", MultiValueRegister.type()).clockWitness();
+        long minute = Duration.ofMinutes(1).toMillis();
+        long now = now().toEpochMilli();
+        return Math.abs(witness.error(minute) - error.get().toMillis()) < minute
+                && witness.confirmed(now) > Math.min(now, rightTime().toEpochMilli()) - minute;
     }
 
     /* The replica stays open. A running gossip node would lead from it to the whole cluster. */

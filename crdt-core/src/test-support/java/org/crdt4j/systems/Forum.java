@@ -1,27 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.benchmarks.systems;
+package org.crdt4j.systems;
 
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.Feed;
+import org.crdt4j.events.RefusedEvents;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.replica.ReplicaObjects;
 
 /** Posts and replies, which are edited and deleted. A reader goes through all pages. */
-final class Forum implements Application {
+public final class Forum implements Application {
 
     private static final Duration KEEP = Duration.ofDays(7);
     private static final int PAGE = 25;
@@ -77,30 +83,70 @@ final class Forum implements Application {
     }
 
     @Override
-    public void upkeep(Node node, Action<Object> outbox, Consumer<Event> queue) {
-        feed(node.replica()).upkeep();
+    public String name() {
+        return "feed";
     }
 
     @Override
-    public void check(Node node, List<Event> ledger) {
+    public RefusedEvents refused(ReplicaObjects replica) {
+        return feed(replica).refused();
+    }
+
+    @Override
+    public void delete(ReplicaObjects replica) {
+        feed(replica).delete();
+    }
+
+    @Override
+    public void listen(ReplicaObjects replica, Mirror mirror) {
+        feed(replica).onChange(mirror::follow);
+    }
+
+    @Override
+    public Map<String, ?> read(ReplicaObjects replica, Collection<Event> events) {
+        Map<String, Object> shown = new HashMap<>();
+        feed(replica).newest(Integer.MAX_VALUE).forEach(post -> shown.put(post.id(), post));
+        return shown;
+    }
+
+    @Override
+    public void upkeep(Site node, Action<Object> outbox, Traffic traffic) {
+        feed(node.objects()).upkeep();
+    }
+
+    @Override
+    public void check(Site node, List<Event> ledger) {
         Map<String, List<Event>> posts = Event.byId(ledger);
         Instant now = node.now();
         List<Feed.Post<Integer>> expected = ledger.stream()
                 .filter(event -> event.kind() == Event.Kind.POSTED
                         && !event.time().plus(KEEP).isBefore(now))
-                .filter(post -> !isDeleted(posts.get(post.id())) && !waits(post, posts, now))
+                .filter(post -> !isDeleted(posts.get(post.id())) && !waits(post, posts, node.rightTime()))
                 .sorted(Comparator.comparing(Event::time)
                         .thenComparing(Event::id)
                         .reversed())
                 .map(post -> shown(post, Event.latest(Event.Kind.EDITED, posts.get(post.id()))))
                 .toList();
-        Feed<Integer> feed = feed(node.replica());
+        Feed<Integer> feed = feed(node.objects());
         List<Feed.Post<Integer>> read = new ArrayList<>();
         List<Feed.Post<Integer>> page = feed.newest(PAGE);
         while (read.addAll(page)) {
             page = feed.before(page.get(page.size() - 1).cursor(), PAGE);
         }
         assertIterableEquals(expected, read);
+        List<Feed.Post<Integer>> oldestFirst = new ArrayList<>(expected);
+        Collections.reverse(oldestFirst);
+        assertIterableEquals(oldestFirst, Application.allPages(cursor -> feed.after(cursor, PAGE), Feed.Post::cursor));
+        Map<Optional<String>, List<Feed.Post<Integer>>> replies =
+                oldestFirst.stream().collect(Collectors.groupingBy(Feed.Post::parent));
+        Set<String> parents = new HashSet<>(posts.keySet());
+        replies.keySet().forEach(parent -> parent.ifPresent(parents::add));
+        for (String parent : parents) {
+            assertIterableEquals(
+                    replies.getOrDefault(Optional.of(parent), List.of()),
+                    Application.allPages(cursor -> feed.replies(parent, cursor, 2), Feed.Post::cursor),
+                    parent);
+        }
     }
 
     private static boolean isDeleted(List<Event> events) {

@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.benchmarks.systems;
+package org.crdt4j.systems;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.Lateness;
+import org.crdt4j.events.RefusedEvents;
 import org.crdt4j.replica.ReplicaObjects;
 
 /** One of the four systems: its traffic, its use of the library, and a central computation that uses only the list of events. */
-interface Application {
+public interface Application {
 
     Lateness LATENESS = Lateness.of(Duration.ofHours(20));
 
@@ -32,18 +37,40 @@ interface Application {
         return false;
     }
 
-    void upkeep(Node node, Action<Object> outbox, Consumer<Event> queue);
+    void upkeep(Site node, Action<Object> outbox, Traffic traffic);
+
+    /** Returns the name of its object. */
+    String name();
+
+    RefusedEvents refused(ReplicaObjects replica);
+
+    void delete(ReplicaObjects replica);
+
+    void listen(ReplicaObjects replica, Mirror mirror);
+
+    /** Returns what the reads show for the subjects of some events, in the form of the {@link Mirror}. */
+    Map<String, ?> read(ReplicaObjects replica, Collection<Event> events);
 
     /** Compares what a node shows with the events that it has. */
-    void check(Node node, List<Event> ledger);
+    void check(Site node, List<Event> ledger);
 
     /** Returns the keys of the actions that have to run because of the events that a node has. */
-    default Set<String> requiredActions(Node node, List<Event> ledger) {
+    default Set<String> requiredActions(Site node, List<Event> ledger) {
         return Set.of();
     }
 
     /** Returns the keys of the actions that may have run in the end. */
-    default Set<String> allowedActions(Node node, List<Event> ledger) {
+    default Set<String> allowedActions(Site node, List<Event> ledger) {
         return requiredActions(node, ledger);
+    }
+
+    /** Joins all pages. Each is read with the cursor of the last item so far, and the first with an empty text. */
+    static <T> List<T> allPages(Function<String, List<T>> pageAfter, Function<T, String> cursor) {
+        List<T> all = new ArrayList<>();
+        List<T> page = pageAfter.apply("");
+        while (all.addAll(page)) {
+            page = pageAfter.apply(cursor.apply(page.get(page.size() - 1)));
+        }
+        return all;
     }
 }

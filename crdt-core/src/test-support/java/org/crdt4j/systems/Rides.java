@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.benchmarks.systems;
+package org.crdt4j.systems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -14,10 +16,12 @@ import java.util.function.Consumer;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.LatestValues;
+import org.crdt4j.events.RefusedEvents;
+import org.crdt4j.events.ViewChange;
 import org.crdt4j.replica.ReplicaObjects;
 
 /** Drivers report for about two days, sign off or fall silent, and are replaced by new ones. */
-final class Rides implements Application {
+public final class Rides implements Application {
 
     private static final Duration SILENCE = Duration.ofHours(8);
 
@@ -41,12 +45,47 @@ final class Rides implements Application {
     }
 
     @Override
-    public void upkeep(Node node, Action<Object> outbox, Consumer<Event> queue) {
-        positions(node.replica()).upkeep();
+    public String name() {
+        return "positions";
     }
 
     @Override
-    public void check(Node node, List<Event> ledger) {
+    public RefusedEvents refused(ReplicaObjects replica) {
+        return positions(replica).refused();
+    }
+
+    @Override
+    public void delete(ReplicaObjects replica) {
+        positions(replica).delete();
+    }
+
+    @Override
+    public void listen(ReplicaObjects replica, Mirror mirror) {
+        positions(replica)
+                .onChange(change -> mirror.follow(new ViewChange<>(
+                        change.id(),
+                        change.before().map(Rides::ageless),
+                        change.after().map(Rides::ageless))));
+    }
+
+    @Override
+    public Map<String, ?> read(ReplicaObjects replica, Collection<Event> events) {
+        Map<String, Object> shown = new HashMap<>();
+        positions(replica).snapshot().forEach((driver, reading) -> shown.put(driver, ageless(reading)));
+        return shown;
+    }
+
+    private static String ageless(LatestValues.Reading<Integer> reading) {
+        return reading.value() + " at " + reading.time();
+    }
+
+    @Override
+    public void upkeep(Site node, Action<Object> outbox, Traffic traffic) {
+        positions(node.objects()).upkeep();
+    }
+
+    @Override
+    public void check(Site node, List<Event> ledger) {
         Map<String, Instant> expected = new TreeMap<>();
         Map<String, List<Event>> drivers = Event.byId(ledger);
         drivers.forEach((driver, events) -> {
@@ -58,7 +97,7 @@ final class Rides implements Application {
                     .ifPresent(time -> expected.put(driver, time));
         });
         Map<String, Instant> shown = new TreeMap<>();
-        positions(node.replica()).snapshot().forEach((driver, reading) -> {
+        positions(node.objects()).snapshot().forEach((driver, reading) -> {
             shown.put(driver, reading.time());
             assertTrue(
                     drivers.get(driver)

@@ -1,15 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.benchmarks.systems;
+package org.crdt4j.systems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -17,14 +24,22 @@ import java.util.stream.Collectors;
 import org.crdt4j.events.Action;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.events.Cases;
+import org.crdt4j.events.RefusedEvents;
 import org.crdt4j.replica.ReplicaObjects;
 
-/** Two services answer each payment. Some answers never come, some rejections follow the shipment, and overdue payments are rejected. */
-final class Payments implements Application {
+/** Two services answer each payment. Some answers never come, and some rejections follow the shipment. Overdue payments are rejected, and rejected ones refunded. */
+public final class Payments implements Application {
 
     private static final List<String> SERVICES = List.of("bank", "fraud");
     private static final Duration KEEP = Duration.ofDays(4);
-    private static final Duration OVERDUE = Duration.ofDays(1);
+
+    /* Events are near multiples of ten minutes, so the clocks of all nodes end a wait in the same step. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(185);
+
+    /* These are the payments of six days. No fault keeps an older one pending. */
+    private static final int RECENT = 288;
+
+    private final Queue<String> recent = new ArrayDeque<>();
 
     private static Cases<Integer> payments(ReplicaObjects replica) {
         return Cases.of(replica, "payments", LATENESS, KEEP);
@@ -33,6 +48,10 @@ final class Payments implements Application {
     @Override
     public void produce(int number, Instant time, Random random, Consumer<Event> queue) {
         String id = "payment-" + number;
+        recent.add(id);
+        if (recent.size() > RECENT) {
+            recent.remove();
+        }
         queue.accept(new Event(Event.Kind.OPENED, id, "", random.nextInt(10_000), time));
         for (String service : SERVICES) {
             if (random.nextInt(30) > 0) {
@@ -65,42 +84,96 @@ final class Payments implements Application {
     }
 
     @Override
-    public void upkeep(Node node, Action<Object> outbox, Consumer<Event> queue) {
-        for (Cases.Case<Integer> payment : payments(node.replica()).overdue(OVERDUE)) {
-            queue.accept(new Event(Event.Kind.REJECTED, payment.id(), "timeout", 0, node.now()));
-        }
-        payments(node.replica()).upkeep(outbox);
+    public String name() {
+        return "payments";
     }
 
     @Override
-    public void check(Node node, List<Event> ledger) {
-        Cases<Integer> payments = payments(node.replica());
+    public RefusedEvents refused(ReplicaObjects replica) {
+        return payments(replica).refused();
+    }
+
+    @Override
+    public void delete(ReplicaObjects replica) {
+        payments(replica).delete();
+    }
+
+    @Override
+    public void listen(ReplicaObjects replica, Mirror mirror) {
+        payments(replica).onChange(mirror::follow);
+    }
+
+    @Override
+    public Map<String, ?> read(ReplicaObjects replica, Collection<Event> events) {
+        Cases<Integer> payments = payments(replica);
+        Map<String, Object> shown = new HashMap<>();
+        events.forEach(event -> payments.get(event.id()).ifPresent(payment -> shown.put(payment.id(), payment)));
+        return shown;
+    }
+
+    @Override
+    public void upkeep(Site node, Action<Object> outbox, Traffic traffic) {
+        Cases<Integer> payments = payments(node.objects()).withRefunds(outbox);
+        Set<String> timedOut = node.hasWrongClock() ? Set.of() : timedOut(node, traffic);
+        for (Cases.Case<Integer> rejected : payments.rejectOverdue(TIMEOUT, node.completeAsOf())) {
+            assertTrue(timedOut.contains(rejected.id()), () -> node + " has rejected " + rejected);
+        }
+        /* A peer may have been quicker. The check shows whether all of them are rejected. */
+        timedOut.forEach(id -> traffic.record(node, new Event(Event.Kind.REJECTED, id, "timeout", 0, node.now())));
+        payments.upkeep(outbox);
+    }
+
+    private Set<String> timedOut(Site node, Traffic traffic) {
+        Instant limit = node.completeAsOf()
+                .minus(LATENESS.late())
+                .minus(LATENESS.ahead())
+                .minus(TIMEOUT);
+        return recent.stream()
+                .flatMap(id -> computed(traffic.eventsOf(node, id)).stream())
+                .filter(payment -> payment.status() == Cases.Status.PENDING
+                        && payment.time().isBefore(limit))
+                .map(Cases.Case::id)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void check(Site node, List<Event> ledger) {
+        Cases<Integer> payments = payments(node.objects());
+        Instant notAhead = Collections.min(List.of(node.now(), node.rightTime()));
         List<Cases.Case<Integer>> overdue = new ArrayList<>();
         for (Cases.Case<Integer> payment : computed(ledger)) {
             if (payment.time().plus(KEEP).isAfter(node.now())) {
                 assertEquals(Optional.of(payment), payments.get(payment.id()));
             }
             if (payment.status() == Cases.Status.PENDING
-                    && !payment.time().plus(OVERDUE).isAfter(node.now())) {
+                    && !payment.time().plus(TIMEOUT).isAfter(notAhead)) {
                 overdue.add(payment);
             }
         }
         overdue.sort(Comparator.comparing(Cases.Case<Integer>::time).thenComparing(Cases.Case::id));
-        assertEquals(overdue, payments.overdue(OVERDUE));
+        assertEquals(overdue, payments.overdue(TIMEOUT));
     }
 
     @Override
-    public Set<String> requiredActions(Node node, List<Event> ledger) {
-        return computed(ledger).stream()
-                .filter(payment -> payment.status() != Cases.Status.PENDING)
-                .map(payment ->
-                        "payments/" + payment.id() + (payment.rejectedBy().isEmpty() ? "/confirmed" : "/rejected"))
-                .collect(Collectors.toSet());
+    public Set<String> requiredActions(Site node, List<Event> ledger) {
+        Set<String> keys = new HashSet<>();
+        for (Cases.Case<Integer> payment : computed(ledger)) {
+            String prefix = "payments/" + payment.id();
+            if (payment.status() == Cases.Status.CONFIRMED) {
+                keys.add(prefix + "/confirmed");
+            } else if (payment.status() == Cases.Status.REJECTED) {
+                keys.add(prefix + "/rejected");
+                SERVICES.stream()
+                        .filter(service -> !payment.missing().contains(service))
+                        .forEach(service -> keys.add(prefix + "/refund/" + service));
+            }
+        }
+        return keys;
     }
 
     /* A payment with all confirmations may have been shipped before its rejection came. */
     @Override
-    public Set<String> allowedActions(Node node, List<Event> ledger) {
+    public Set<String> allowedActions(Site node, List<Event> ledger) {
         Set<String> keys = new HashSet<>(requiredActions(node, ledger));
         keys.addAll(requiredActions(
                 node,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.benchmarks.systems;
+package org.crdt4j.systems;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
  * @param detail the service that answers, the parent of a reply, or the article; otherwise empty
  * @param number the position, the amount, the content, the units, or the hours from an order to its cancellation
  */
-record Event(Kind kind, String id, String detail, int number, Instant time) {
+public record Event(Kind kind, String id, String detail, int number, Instant time) {
 
     /** What has happened to the driver, payment, post or order with the ID. */
-    enum Kind {
+    public enum Kind {
         MOVED,
         SIGNED_OFF,
         OPENED,
@@ -28,6 +28,7 @@ record Event(Kind kind, String id, String detail, int number, Instant time) {
         EDITED,
         DELETED,
         DELIVERED,
+        ADJUSTED,
         CANCELLED,
         ORDERED
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.benchmarks.systems;
+package org.crdt4j.systems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The table that the actions of all nodes write to. It checks that none waits for long, and that a calm cluster repeats none. */
-final class Outbox {
+public final class Outbox {
 
     /* A takeover needs three steps, and a second fault can make it begin again. A killed node is down for longer. */
     private static final int LONGEST_WAIT = 6;
@@ -21,10 +21,10 @@ final class Outbox {
     private final Set<String> doneInCalm = new HashSet<>();
     private final Set<String> unmarked = new HashSet<>();
     private final List<String> needlessRepetitions = new ArrayList<>();
-    private final Map<Node, Map<String, Integer>> dueSince = new HashMap<>();
+    private final Map<Site, Map<String, Integer>> dueSince = new HashMap<>();
 
     /* The upkeep would catch a failed assertion here. */
-    void add(String key, boolean isCalm) {
+    public void add(String key, boolean isCalm) {
         if (runs.merge(key, 1, Integer::sum) > 1 && (isCalm || doneInCalm.contains(key))) {
             needlessRepetitions.add(key);
         }
@@ -33,15 +33,15 @@ final class Outbox {
         }
     }
 
-    void killedBeforeTheMarkOf(String key) {
+    public void killedBeforeTheMarkOf(String key) {
         unmarked.add(key);
     }
 
-    void restarted(Node node) {
+    public void restarted(Site node) {
         dueSince.remove(node);
     }
 
-    void checkProgress(Node node, Set<String> required, int step) {
+    void checkProgress(Site node, Set<String> required, int step) {
         Map<String, Integer> since = dueSince.computeIfAbsent(node, unused -> new HashMap<>());
         for (String key : required) {
             if (!isDone(key)) {
@@ -51,13 +51,23 @@ final class Outbox {
         assertEquals(List.of(), needlessRepetitions, "repeated without a fault");
     }
 
-    void checkEnd(Set<String> required, Set<String> allowed) {
+    /** Checks all actions since the start, once the queues are empty and the node has all events. */
+    public void checkEnd(Site node, List<Traffic> traffics) {
+        Set<String> required = new HashSet<>();
+        Set<String> allowed = new HashSet<>();
+        for (Traffic traffic : traffics) {
+            required.addAll(traffic.application.requiredActions(node, traffic.ledgerOf(node)));
+            allowed.addAll(traffic.application.allowedActions(node, traffic.ledgerOf(node)));
+        }
         assertEquals(List.of(), required.stream().filter(key -> !isDone(key)).toList(), "missing actions");
         assertEquals(
                 List.of(),
                 runs.keySet().stream().filter(key -> !allowed.contains(key)).toList(),
                 "false actions");
-        assertEquals(required.isEmpty(), unmarked.isEmpty(), "no node was killed in an action");
+    }
+
+    public void checkThatAnActionWasKilled() {
+        assertEquals(runs.isEmpty(), unmarked.isEmpty(), "no node was killed in an action");
     }
 
     /* No other node can know whether the action of a killed node has had its effect, so it has to run again. */
