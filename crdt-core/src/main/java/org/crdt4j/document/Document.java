@@ -33,8 +33,10 @@ import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.document.WritePlan.Purpose;
 import org.crdt4j.internal.StoredCopies;
 import org.crdt4j.internal.Twins;
+import org.crdt4j.map.KeptReads;
 import org.crdt4j.map.KeyRole;
 import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.NestingInternals;
 import org.crdt4j.map.NestingMap;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
@@ -187,40 +189,34 @@ public final class Document
     }
 
     /** Like {@link #read(Class)}, for a record or a Kotlin data class. */
-    @InternalApi
-    public <T> T readAny(Class<T> type) {
+    <T> T readAny(Class<T> type) {
         return type.cast(new OutermostRecord(this, Policy.ofAny(type)).read().orThrow());
     }
 
     /** Like {@link #readAny}, but empty if the document is vacant, or has only what a concurrent removal may have left of the record. */
-    @InternalApi
-    public <T> Optional<T> findAny(Class<T> type) {
+    <T> Optional<T> findAny(Class<T> type) {
         return new OutermostRecord(this, Policy.ofAny(type)).find().map(type::cast);
     }
 
     /** Like {@link #findAny}, but throws for a data class that lacks a property without having been deleted. */
-    @InternalApi
-    public <T> Optional<T> readUnlessAbsent(Class<T> type) {
+    <T> Optional<T> readUnlessAbsent(Class<T> type) {
         return lacksRecord(Policy.ofAny(type)) ? Optional.empty() : Optional.of(readAny(type));
     }
 
     /** Returns whether a read with a policy has ever given a record that a second read must not share. */
-    @InternalApi
-    public boolean hasReadMutable(Policy<?> policy) {
+    boolean hasReadMutable(Policy<?> policy) {
         return bound(policy).hasMutableRecords();
     }
 
     /** Returns whether this document has a field, and is not the part of a record that a deletion has left. Runs no constructor. */
-    @InternalApi
-    public boolean exists() {
+    boolean exists() {
         return showsDeletion()
-                ? keptReads().mapping() instanceof Policy<?> used && new Remainders(used).hasAllRegisters(List.of(this))
+                ? reads().mapping() instanceof Policy<?> used && new Remainders(used).hasAllRegisters(List.of(this))
                 : !isVacant();
     }
 
     /** Returns whether all fields are left from edits of a record beside its deletion. */
-    @InternalApi
-    public boolean showsDeletion() {
+    boolean showsDeletion() {
         return Deletions.isDeleted(this);
     }
 
@@ -240,8 +236,7 @@ public final class Document
     }
 
     /** Like {@link #hiddenParts(Class)}, for a record with a policy. */
-    @InternalApi
-    public Map<Path, String> describeHiddenParts(Policy<?> policy) {
+    Map<Path, String> describeHiddenParts(Policy<?> policy) {
         Map<Path, String> reasons = new LinkedHashMap<>();
         hiddenParts(policy)
                 .forEach((path, refusal) -> reasons.put(
@@ -251,8 +246,7 @@ public final class Document
     }
 
     /** Returns the nested records and the items that reading leaves out, each with its reason. A cause is what a constructor has thrown. */
-    @InternalApi
-    public Map<Path, IllegalStateException> hiddenParts(Policy<?> policy) {
+    Map<Path, IllegalStateException> hiddenParts(Policy<?> policy) {
         return !hasWrittenField() && lacksRecord(policy) ? Map.of() : HiddenParts.reasonsIn(bound(policy), this);
     }
 
@@ -261,14 +255,7 @@ public final class Document
      *
      * @param check gets the old and the new record before anything is written
      */
-    @InternalApi
-    public <T> void updateAny(Class<T> type, UnaryOperator<T> change, BiConsumer<T, T> check) {
-        updateAny(Policy.ofAny(type), change, check);
-    }
-
-    /** Like the other form, for the record of a policy. */
-    @InternalApi
-    public <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAny(
+    <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAny(
             Policy<?> policy, UnaryOperator<T> change, BiConsumer<T, T> check) {
         OutermostRecord stored = new OutermostRecord(this, policy);
         MutableRecords.Update update =
@@ -277,15 +264,8 @@ public final class Document
         return stored.write(Purpose.UPDATE, new Read.Value(update.before()), update.after());
     }
 
-    /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
-    @InternalApi
-    public Causal<DotMap<Field, KeyStore<FieldStore>>> writeAny(Object before, Object after) {
-        return writeAny(before, after, stored -> {});
-    }
-
-    /** Like the other form. The check gets the record that is compared with the new one, before anything is written. */
-    @InternalApi
-    public Causal<DotMap<Field, KeyStore<FieldStore>>> writeAny(Object before, Object after, Consumer<Object> check) {
+    /** Like {@link #write(Record, Record)}, also for a Kotlin data class. The check gets the record that is compared with the new one, before anything is written. */
+    Causal<DotMap<Field, KeyStore<FieldStore>>> writeAny(Object before, Object after, Consumer<Object> check) {
         if (before.getClass() != after.getClass()) {
             throw new IllegalArgumentException("a " + before.getClass().getName() + " cannot be compared with a "
                     + after.getClass().getName());
@@ -302,11 +282,14 @@ public final class Document
     }
 
     /** Writes only the changed values of a record to this empty document, so that the caller can check whether they can be sent. */
-    @InternalApi
-    public void tryWrite(Policy<?> policy, Object before, Object after) {
+    void tryWrite(Policy<?> policy, Object before, Object after) {
         if (before.getClass() == after.getClass()) {
             new OutermostRecord(this, policy).write(Purpose.TRIAL, new Read.Value(before), after);
         }
+    }
+
+    KeptReads reads() {
+        return NestingInternals.keptReads(this);
     }
 
     Twins twins() {
@@ -369,9 +352,8 @@ public final class Document
      * Returns an action that writes the differences between this document and a record, to this document or to another one for a trial. The
      * present content need not be acceptable to the record's constructor.
      */
-    @InternalApi
     @SuppressWarnings("ReferenceEquality") // an equal document may be that of a trial
-    public Consumer<Document> differencesTo(Object record) {
+    Consumer<Document> differencesTo(Object record) {
         Policy<?> policy = Policy.ofAny(record.getClass());
         Read before = new OutermostRecord(this, policy).readStored();
         return document -> new OutermostRecord(document, policy)
@@ -439,12 +421,6 @@ public final class Document
         return updateAny(Policy.of(type), change, (before, after) -> {});
     }
 
-    /** Logs once for each class if a value that is stored outside documents has annotations that only work in a document. */
-    @InternalApi
-    public static void noteStoredElsewhere(Object value) {
-        Advice.onWholeValue(value);
-    }
-
     /** Returns the fields as plain values, by name. */
     @InternalApi
     @SuppressWarnings("unchecked") // the plain form of a map has string keys
@@ -459,8 +435,7 @@ public final class Document
     }
 
     /** Returns the value of which {@link #toMap} is the plain form. */
-    @InternalApi
-    public Object valueForPlainForm() {
+    Object valueForPlainForm() {
         return EarlyNames.valueOf(this);
     }
 
@@ -593,8 +568,7 @@ public final class Document
     }
 
     /** Like the other form, for a field at any depth. */
-    @InternalApi
-    public Optional<CausalCrdt<?, ?>> field(Path path) {
+    Optional<CausalCrdt<?, ?>> field(Path path) {
         return this.<CausalCrdt<?, ?>, CausalCrdt<?, ?>>readAt(path.names(), path.kind(), live -> live);
     }
 
@@ -609,8 +583,7 @@ public final class Document
     }
 
     /** Removes the fields that an earlier version of this document lacks. If that version was deleted, so is this one. */
-    @InternalApi
-    public void keepOnlyFieldsOf(Document earlier) {
+    void keepOnlyFieldsOf(Document earlier) {
         frozenStore().keys().stream()
                 .filter(field -> field.equals(Deletions.NOT_DELETED)
                         ? !earlier.exists()
@@ -623,8 +596,7 @@ public final class Document
      * Like {@link #updateField}, for changes that give a field the content that it has in an earlier version of this document. What was
      * the remainder of a removed document there is one here too.
      */
-    @InternalApi
-    public void restoreField(Field field, Document earlier, Consumer<CausalCrdt<?, ?>> mutators) {
+    void restoreField(Field field, Document earlier, Consumer<CausalCrdt<?, ?>> mutators) {
         boolean isNested = field.kind() == Kind.DOCUMENT;
         boolean wasDeleted = earlier.hasOwnDot == null && Deletions.isDeleted(earlier);
         boolean wasRemainder = wasDeleted || (isNested && !earlier.hasDot(field));
@@ -639,14 +611,12 @@ public final class Document
     }
 
     /** Returns whether the same nested documents are remainders of a removal as in a document with the same value. */
-    @InternalApi
-    public boolean hasRemaindersOf(Document other) {
+    boolean hasRemaindersOf(Document other) {
         return keys().stream().allMatch(field -> hasRemaindersOf(other, field));
     }
 
     /** Like the other form, for one field that both documents have. */
-    @InternalApi
-    public boolean hasRemaindersOf(Document other, Field field) {
+    boolean hasRemaindersOf(Document other, Field field) {
         if (other.hasOwnDot == null
                 && (Deletions.isDeleted(other) ? has(field, KeyRole.WRITTEN) : Deletions.isDeleted(this))) {
             return false;

@@ -73,7 +73,7 @@ final class HiddenParts {
         Set<Field> all = document.frozenStore().keys();
         return all.size() <= MAX_VISITED
                 ? all.stream().anyMatch(isSuspect)
-                : document.keptReads()
+                : document.reads()
                         .read(
                                 document.frozenStore(),
                                 SEARCH,

@@ -38,7 +38,7 @@ record KeptItems(SharedList items, Map<String, Integer> positions) {
                 items.add(item);
             }
         }
-        list.keptReads().count(earlier == null ? items.size() : changed.size());
+        list.reads().count(earlier == null ? items.size() : changed.size());
         return new KeptItems(SharedList.of(items), positions);
     }
 

@@ -64,7 +64,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
         }
         if (lists.size() == 1 && values.isEmpty() && !item.hasMutableValues()) {
             Document list = (Document) lists.get(0);
-            KeptItems kept = list.keptReads()
+            KeptItems kept = list.reads()
                     .read(
                             list.frozenStore(),
                             this,

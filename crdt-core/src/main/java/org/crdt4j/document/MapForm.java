@@ -30,7 +30,7 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities, Advice advi
     /** Returns the entries in the order of their keys, which is the same at all replicas. Refused records are left out. */
     Map<Object, Object> read(List<Document> documents, String where, int depth) {
         if (documents.size() == 1 && !values.hasMutableValues()) {
-            KeptReads reads = documents.get(0).keptReads();
+            KeptReads reads = documents.get(0).reads();
             Map<Object, Object> kept = reads.read(
                     documents.get(0).frozenStore(),
                     this,

@@ -45,7 +45,7 @@ final class MutableRecords {
                         && undone(document, policy, record, ChangesInPlace.sinceRead(classesOf(document))) == record)) {
             return read;
         }
-        document.keptReads().clear();
+        document.reads().clear();
         return reader.get();
     }
 
@@ -85,7 +85,7 @@ final class MutableRecords {
     private static Object undone(Document document, Policy<?> policy, Object record, ChangesInPlace changes) {
         Object undone = new MutableRecords(changes).copyOf(policy, record);
         if (undone != record) {
-            document.keptReads().clear();
+            document.reads().clear();
         }
         return undone;
     }

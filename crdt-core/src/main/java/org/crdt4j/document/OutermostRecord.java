@@ -8,6 +8,7 @@ import org.crdt4j.causality.DotMap;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.map.KeyRole;
 import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.NestingInternals;
 
 /** Reads and writes the record of a whole document, by the rule of {@link Remainders}. */
 final class OutermostRecord {
@@ -23,9 +24,9 @@ final class OutermostRecord {
         policy = root.bound(unbound);
         rule = new Remainders(policy);
         root.dropOutdatedReads();
-        if (!(root.keptReads().mapping() instanceof Policy<?> used)
+        if (!(root.reads().mapping() instanceof Policy<?> used)
                 || used.components().size() < policy.components().size()) {
-            root.keptReads().setMapping(policy); // a class with fewer components may take a part for the whole record
+            root.reads().setMapping(policy); // a class with fewer components may take a part for the whole record
         }
     }
 
@@ -61,15 +62,17 @@ final class OutermostRecord {
     Causal<DotMap<Field, KeyStore<FieldStore>>> write(WritePlan.Purpose purpose, Read before, Object after) {
         WritePlan plan = new WritePlan(root, purpose);
         boolean replaces = purpose == WritePlan.Purpose.REPLACEMENT;
-        boolean isFirst =
-                purpose != WritePlan.Purpose.TRIAL && before.orNull() != after && root.isVacant() && !root.wasEmptied();
+        boolean isFirst = purpose != WritePlan.Purpose.TRIAL
+                && before.orNull() != after
+                && root.isVacant()
+                && !NestingInternals.wasEmptied(root);
         if (!replaces && !isFirst && before.is(after)) {
             policy.compare(ROOT, before, after, plan.part()); // this only checks the record
             return plan.run();
         }
         /* What an expiry has left is no deleted record, and the rest of it may still be written back. */
         boolean isDeleted = Deletions.isPossible(root)
-                && (root.wasEmptied() || (root.showsDeletion() && isRemoved()))
+                && (NestingInternals.wasEmptied(root) || (root.showsDeletion() && isRemoved()))
                 && !root.hasExpired();
         if (isDeleted
                 && purpose == WritePlan.Purpose.CHANGE

@@ -50,7 +50,7 @@ final class RecordReader implements KeptReads.Reader<Field, RecordReader.Built> 
             return build(documents, depth, null).record;
         }
         boolean[] isNew = {false};
-        KeptReads reads = documents.get(0).keptReads();
+        KeptReads reads = documents.get(0).reads();
         Built kept = reads.read(documents.get(0).frozenStore(), this, (earlier, changed) -> {
             isNew[0] = true;
             for (Field field : earlier == null ? documents.get(0).frozenStore().keys() : changed) {

@@ -21,6 +21,7 @@ import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.NestingInternals;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.register.MultiValueRegister;
@@ -188,7 +189,7 @@ final class EventTable {
 
     /** Returns whether the table is empty, and has had content. */
     boolean isDeleted() {
-        return object.read(map -> map.isStoreEmpty() && map.wasEmptied());
+        return object.read(map -> map.isStoreEmpty() && NestingInternals.wasEmptied(map));
     }
 
     // --- writing

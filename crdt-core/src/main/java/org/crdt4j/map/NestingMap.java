@@ -335,16 +335,14 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     }
 
     /** Returns whether this is a whole object that has no key, although it is known to have been changed. */
-    @InternalApi
-    public final boolean wasEmptied() {
+    final boolean wasEmptied() {
         return outer == null
                 && isVacant()
                 && !replicaContext().context().snapshot().isEmpty();
     }
 
     /** Returns what is kept of the reads of this map. */
-    @InternalApi
-    public final KeptReads keptReads() {
+    final KeptReads keptReads() {
         if (outer != null && keyInOuter != null) {
             return outer.keptReads().within(outer.frozenStore(), keyInOuter);
         } else if (kept == null) {
@@ -360,14 +358,12 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     }
 
     /** Lets this copy of an object use the kept reads of the original. */
-    @InternalApi
-    public final void shareKeptReads(NestingMap<?, ?, ?, ?, ?> original) {
+    final void shareKeptReads(NestingMap<?, ?, ?, ?, ?> original) {
         kept = original.keptReads();
     }
 
     /** Frees the kept reads. */
-    @InternalApi
-    public final void dropKeptReads() {
+    final void dropKeptReads() {
         if (kept != null) {
             kept.clear();
         }

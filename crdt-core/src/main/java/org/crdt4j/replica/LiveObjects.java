@@ -24,6 +24,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.document.PlainValues;
 import org.crdt4j.internal.CloseListeners;
 import org.crdt4j.replica.identity.MemberIdentities;
@@ -317,7 +318,7 @@ final class LiveObjects implements ObjectAccess {
     }
 
     private static Object valueForPlainForm(Crdt<?, ?> object) {
-        return object instanceof Document document ? document.valueForPlainForm() : object.value();
+        return object instanceof Document document ? DocumentInternals.valueForPlainForm(document) : object.value();
     }
 
     /** Records a type that is used here, and decodes the objects that were unreadable without it. */

@@ -3,7 +3,9 @@ package org.crdt4j.replica;
 
 import java.util.function.BooleanSupplier;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.document.Policy;
+import org.crdt4j.map.NestingInternals;
 import org.jspecify.annotations.Nullable;
 
 /** The queries of a document whose results are {@linkplain PublishedRecords published}. A mapping is a class or a {@link Policy}. */
@@ -18,23 +20,23 @@ enum RecordQuery {
             case READ ->
                 mapping instanceof Policy<?> policy
                         ? (Object) document.read(policy)
-                        : document.readAny((Class<?>) mapping);
-            case FIND -> document.findAny((Class<?>) mapping);
-            case EXISTS -> document.exists();
+                        : DocumentInternals.readAny(document, (Class<?>) mapping);
+            case FIND -> DocumentInternals.findAny(document, (Class<?>) mapping);
+            case EXISTS -> DocumentInternals.exists(document);
         };
     }
 
     /** Returns a test of whether the result that {@link #apply} has just returned is still free of changed twins; null if it has none. */
     @Nullable
     BooleanSupplier validityOf(Document document) {
-        return this == EXISTS ? null : document.keptReads().validity();
+        return this == EXISTS ? null : NestingInternals.keptReads(document).validity();
     }
 
     /** Returns whether all readers may get the result that {@link #apply} has just returned. */
     boolean isShareable(Document document, Object mapping) {
         return this == EXISTS
-                ? !document.showsDeletion()
-                : !document.hasReadMutable(
-                        mapping instanceof Policy<?> policy ? policy : Policy.ofAny((Class<?>) mapping));
+                ? !DocumentInternals.showsDeletion(document)
+                : !DocumentInternals.hasReadMutable(
+                        document, mapping instanceof Policy<?> policy ? policy : Policy.ofAny((Class<?>) mapping));
     }
 }

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.document.Field;
 import org.crdt4j.document.Path;
 import org.crdt4j.document.Policy;
@@ -110,7 +111,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
 
     /** Like {@link #hiddenParts(Class)}, for a record with a policy. */
     public Map<Path, String> hiddenParts(Policy<?> policy) {
-        return object.read(document -> document.describeHiddenParts(policy));
+        return object.read(document -> DocumentInternals.describeHiddenParts(document, policy));
     }
 
     /**
@@ -146,7 +147,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     @InternalApi
     public void writeAny(Object record) {
         object.update(document -> {
-            Consumer<Document> differences = document.differencesTo(record);
+            Consumer<Document> differences = DocumentInternals.differencesTo(document, record);
             object.checkUpdate(differences);
             differences.accept(document);
         });
@@ -194,16 +195,23 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     private <T> void updateRecord(Policy<?> policy, UnaryOperator<T> change) {
-        object.update(document -> document.updateAny(
-                policy, change, (before, after) -> object.checkUpdate(trial -> trial.tryWrite(policy, before, after))));
+        object.update(document -> DocumentInternals.updateAny(
+                document,
+                policy,
+                change,
+                (before, after) ->
+                        object.checkUpdate(trial -> DocumentInternals.tryWrite(trial, policy, before, after))));
     }
 
     /** Like {@link #write(Record, Record)}, for a record or a Kotlin data class. */
     @InternalApi
     public void writeAny(Object before, Object after) {
         Policy<?> policy = Policy.ofAny(after.getClass());
-        object.update(document -> document.writeAny(
-                before, after, stored -> object.checkUpdate(trial -> trial.tryWrite(policy, stored, after))));
+        object.update(document -> DocumentInternals.writeAny(
+                document,
+                before,
+                after,
+                stored -> object.checkUpdate(trial -> DocumentInternals.tryWrite(trial, policy, stored, after))));
     }
 
     /** Like {@link #update(Class, UnaryOperator)}, for a record or a Kotlin data class. */

@@ -9,6 +9,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.internal.TwinOwner;
+import org.crdt4j.map.NestingInternals;
 import org.crdt4j.map.NestingMap;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.compaction.TraceWarning;
@@ -58,7 +59,7 @@ public final class Housekeeping {
             state.noteDroppedReads();
             state.objects().all().forEach(entry -> {
                 if (entry.crdt() instanceof NestingMap<?, ?, ?, ?, ?> map) {
-                    map.dropKeptReads();
+                    NestingInternals.dropKeptReads(map);
                     entry.unpublish();
                 }
             });

@@ -20,6 +20,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.map.NestingInternals;
 import org.crdt4j.map.NestingMap;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
@@ -180,7 +181,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     private T copyOf(T live, ReplicaContext context) {
         T copied = causalType().over(context, live.frozenStore());
         if (copied instanceof NestingMap<?, ?, ?, ?, ?> map) {
-            map.shareKeptReads((NestingMap<?, ?, ?, ?, ?>) live);
+            NestingInternals.shareKeptReads(map, (NestingMap<?, ?, ?, ?, ?>) live);
         }
         return copied;
     }

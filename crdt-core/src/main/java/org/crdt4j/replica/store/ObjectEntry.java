@@ -24,6 +24,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Article;
 import org.crdt4j.internal.Thresholds;
@@ -470,7 +471,7 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
 
     /** Whether this is a document that does not exist, whatever it stores. The caller must hold the replica's lock. */
     public final boolean isAbsentDocument() {
-        return crdt instanceof Document && hold(live -> !((Document) live).exists());
+        return crdt instanceof Document && hold(live -> !DocumentInternals.exists((Document) live));
     }
 
     /** Returns the live object if it is operation-based. */

@@ -15,6 +15,7 @@ import org.crdt4j.counter.CounterMap;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Restorable;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.document.Field;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.map.LastWriterWinsMap;
@@ -77,7 +78,8 @@ public final class Restoring {
         return (earlier instanceof OperationObject<?, ?, ?, ?> object
                         && object.object() instanceof Restorable.ByOperations<?, ?>)
                 || !Contents.areSame(live.value(), earlier.value())
-                || (live instanceof Document document && !document.hasRemaindersOf((Document) earlier));
+                || (live instanceof Document document
+                        && !DocumentInternals.hasRemaindersOf(document, (Document) earlier));
     }
 
     static long distance(BigInteger from, BigInteger to) {
@@ -157,12 +159,12 @@ public final class Restoring {
     }
 
     static void fields(Document document, Document earlier) {
-        document.keepOnlyFieldsOf(earlier);
+        DocumentInternals.keepOnlyFieldsOf(document, earlier);
         for (Field field : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.field(field).orElseThrow();
             if (!Contents.areSame(document.field(field).map(Crdt::value), Optional.of(then.value()))
-                    || !document.hasRemaindersOf(earlier, field)) {
-                document.restoreField(field, earlier, child -> restore(child, then));
+                    || !DocumentInternals.hasRemaindersOf(document, earlier, field)) {
+                DocumentInternals.restoreField(document, field, earlier, child -> restore(child, then));
             }
         }
     }

@@ -20,7 +20,7 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
-import org.crdt4j.document.Document;
+import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.op.OperationLog;
 import org.crdt4j.platform.Clocks;
@@ -66,7 +66,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
     public boolean checkValue(@Nullable Object value) {
         boolean isShort = checkInDocument(value);
         if (!isShort) {
-            Document.noteStoredElsewhere(Objects.requireNonNull(value));
+            DocumentInternals.noteStoredElsewhere(Objects.requireNonNull(value));
         }
         return isShort;
     }
@@ -85,7 +85,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         boolean isShort = isSurelySendable(Objects.requireNonNull(key, "key"));
         if (!isShort) {
             check(KEY, key);
-            Document.noteStoredElsewhere(key);
+            DocumentInternals.noteStoredElsewhere(key);
         }
         return isShort;
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.document.Policy;
 import org.crdt4j.replica.ReplicaObjects;
 
@@ -63,13 +64,14 @@ final class DocumentsRule<U> implements UploadRule<U> {
         Map<List<String>, String> faults = new LinkedHashMap<>();
         try {
             objects.document(name)
-                    .read((Document document) -> document.hiddenParts(Policy.ofAny(type)))
+                    .read((Document document) -> DocumentInternals.hiddenParts(document, Policy.ofAny(type)))
                     .forEach((path, refusal) -> {
                         if (refusal.getCause() != null) { // without a cause, a removal has left the part
                             faults.put(path.names(), reasonOf(refusal));
                         }
                     });
-            Optional<?> unused = objects.document(name).read(document -> document.readUnlessAbsent(type));
+            Optional<?> unused =
+                    objects.document(name).read(document -> DocumentInternals.readUnlessAbsent(document, type));
         } catch (RuntimeException unreadable) { // the constructor of the record may throw anything
             faults.put(List.of(), reasonOf(unreadable));
         }

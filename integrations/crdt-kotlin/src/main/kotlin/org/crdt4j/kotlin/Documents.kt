@@ -3,6 +3,7 @@ package org.crdt4j.kotlin
 
 import kotlin.reflect.KClass
 import org.crdt4j.document.Document
+import org.crdt4j.document.DocumentInternals
 import org.crdt4j.replica.ReplicatedDocument
 
 /**
@@ -53,15 +54,15 @@ public fun <T : Any> ReplicatedDocument.update(type: KClass<T>, change: (T) -> T
 public inline fun <reified T : Any> ReplicatedDocument.update(noinline change: (T) -> T): Unit = update(T::class, change)
 
 /** Returns a document that is a value of a map, or is not part of a replica, as a data class or a record. */
-public fun <T : Any> Document.read(type: KClass<T>): T = readAny(type.java)
+public fun <T : Any> Document.read(type: KClass<T>): T = DocumentInternals.readAny(this, type.java)
 
 /** Returns the document as a [T]; see the function that takes a class. */
 public inline fun <reified T : Any> Document.read(): T = read(T::class)
 
 /** Writes an instance of a data class to a document that is a value of a map, or is not part of a replica. */
-public fun Document.write(value: Any): Unit = differencesTo(value).accept(this)
+public fun Document.write(value: Any): Unit = DocumentInternals.differencesTo(this, value).accept(this)
 
 /** Writes the differences between an instance of a data class as it was read and a changed one. */
 public fun <T : Any> Document.write(before: T, after: T) {
-    writeAny(before, after)
+    DocumentInternals.writeAny(this, before, after) {}
 }

@@ -5,6 +5,7 @@ import java.util.function.Consumer
 import kotlin.reflect.KClass
 import kotlin.reflect.KProperty1
 import org.crdt4j.document.Document
+import org.crdt4j.document.DocumentInternals
 import org.crdt4j.document.KotlinItems
 import org.crdt4j.replica.ReplicatedDocument
 
@@ -89,9 +90,12 @@ private class ItemsOf<T : Any, I : Any, K : Any>(
         var isDone = false
         document.update(
             Consumer { content: Document ->
-                val index = content.findAny(type.java).map(list).orElse(emptyList()).indexOfFirst { idOf(it) == id }
+                val items = DocumentInternals.findAny(content, type.java).map(list).orElse(emptyList())
+                val index = items.indexOfFirst { idOf(it) == id }
                 if (index >= 0) {
-                    content.updateAny(type.java, { it.with(list(it).toMutableList().apply { isDone = change(index) }) }) { _, _ -> }
+                    DocumentInternals.updateAny(content, type.java) {
+                        it.with(list(it).toMutableList().apply { isDone = change(index) })
+                    }
                 }
             },
         )

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
@@ -79,8 +80,8 @@ record RecordCase(Object start, List<RecordEdit> edits) {
     }
 
     private @Nullable Object find(Replica replica) {
-        return Shape.contentOf(
-                replica.document("record").read((Document document) -> document.findAny(start.getClass())));
+        return Shape.contentOf(replica.document("record")
+                .read((Document document) -> DocumentInternals.findAny(document, start.getClass())));
     }
 
     private void checkRead(Replica replica, Object written) {
@@ -103,7 +104,8 @@ record RecordCase(Object start, List<RecordEdit> edits) {
         boolean areIndependent = edits.size() < 2 || edits.get(0).isIndependentOf(edits.get(1));
         Object record;
         try {
-            record = replica.document("record").read((Document document) -> document.readAny(start.getClass()));
+            record = replica.document("record")
+                    .read((Document document) -> DocumentInternals.readAny(document, start.getClass()));
         } catch (IllegalStateException refusal) {
             throw refused(refusal.getMessage() + " (" + refusal.getCause() + ")");
         }

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.crdt.CausalCrdt;
+
+/** The methods of a {@link Document} that other packages of the library need. They stand here so that code completion does not offer them. */
+@InternalApi
+public final class DocumentInternals {
+
+    private DocumentInternals() {}
+
+    /** Reads a record or a Kotlin data class. */
+    public static <T> T readAny(Document document, Class<T> type) {
+        return document.readAny(type);
+    }
+
+    /** Reads a record or a Kotlin data class, unless the document is vacant or has only what a removal has left. */
+    public static <T> Optional<T> findAny(Document document, Class<T> type) {
+        return document.findAny(type);
+    }
+
+    /** Like {@link #findAny}, but throws for a data class that lacks a property without having been deleted. */
+    public static <T> Optional<T> readUnlessAbsent(Document document, Class<T> type) {
+        return document.readUnlessAbsent(type);
+    }
+
+    /** Returns whether a read with a policy has ever given a record that a second read must not share. */
+    public static boolean hasReadMutable(Document document, Policy<?> policy) {
+        return document.hasReadMutable(policy);
+    }
+
+    /** Returns whether a document has a field, and is not the part of a record that a deletion has left. */
+    public static boolean exists(Document document) {
+        return document.exists();
+    }
+
+    /** Returns whether all fields are left from edits of a record beside its deletion. */
+    public static boolean showsDeletion(Document document) {
+        return document.showsDeletion();
+    }
+
+    /** Returns the parts that reading leaves out, each with its reason as a text. */
+    public static Map<Path, String> describeHiddenParts(Document document, Policy<?> policy) {
+        return document.describeHiddenParts(policy);
+    }
+
+    /** Returns the parts that reading leaves out, each with its reason as an exception. */
+    public static Map<Path, IllegalStateException> hiddenParts(Document document, Policy<?> policy) {
+        return document.hiddenParts(policy);
+    }
+
+    /** Updates a record or a Kotlin data class, whose {@code var} the change may assign. */
+    public static <T> void updateAny(Document document, Class<T> type, UnaryOperator<T> change) {
+        document.updateAny(Policy.ofAny(type), change, (before, after) -> {});
+    }
+
+    /** Like the other form, for the record of a policy. The check gets the old and the new one before anything is written. */
+    public static <T> void updateAny(
+            Document document, Policy<?> policy, UnaryOperator<T> change, BiConsumer<T, T> check) {
+        document.updateAny(policy, change, check);
+    }
+
+    /** Writes the differences between two records or Kotlin data classes. The check first gets the old one as it was stored. */
+    public static void writeAny(Document document, Object before, Object after, Consumer<Object> check) {
+        document.writeAny(before, after, check);
+    }
+
+    /** Writes only the changed values of a record to an empty document, so that the caller can check whether they can be sent. */
+    public static void tryWrite(Document document, Policy<?> policy, Object before, Object after) {
+        document.tryWrite(policy, before, after);
+    }
+
+    /** Returns an action that writes the differences between a document and a record, to it or to another one for a trial. */
+    public static Consumer<Document> differencesTo(Document document, Object record) {
+        return document.differencesTo(record);
+    }
+
+    /** Returns the value of which {@link Document#toMap} is the plain form. */
+    public static Object valueForPlainForm(Document document) {
+        return document.valueForPlainForm();
+    }
+
+    /** Removes the fields that an earlier version of a document lacks. */
+    public static void keepOnlyFieldsOf(Document document, Document earlier) {
+        document.keepOnlyFieldsOf(earlier);
+    }
+
+    /** Runs changes that give a field the content that it has in an earlier version of the document. */
+    public static void restoreField(
+            Document document, Field field, Document earlier, Consumer<CausalCrdt<?, ?>> mutators) {
+        document.restoreField(field, earlier, mutators);
+    }
+
+    /** Returns whether two documents with the same value have the same remainders of removals. */
+    public static boolean hasRemaindersOf(Document document, Document other) {
+        return document.hasRemaindersOf(other);
+    }
+
+    /** Like the other form, for one field that both documents have. */
+    public static boolean hasRemaindersOf(Document document, Document other, Field field) {
+        return document.hasRemaindersOf(other, field);
+    }
+
+    /** Logs once for each class if a value that is stored outside documents has annotations that only work in a document. */
+    public static void noteStoredElsewhere(Object value) {
+        Advice.onWholeValue(value);
+    }
+}
