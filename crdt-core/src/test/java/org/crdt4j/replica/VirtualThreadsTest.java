@@ -26,7 +26,10 @@ final class VirtualThreadsTest {
     @ValueSource(ints = {21, 25})
     void pinnedThreads_doNotHang(int version, @TempDir Path directory) throws Exception {
         Optional<Path> home = homeOf(version);
-        assumeTrue(home.isPresent(), "there is no JDK " + version + " here");
+        assumeTrue(
+                homeOf(21).isPresent() || homeOf(25).isPresent(),
+                "virtual threads were NOT tested: install JDK 21 or 25, or set JAVA21_HOME or JAVA25_HOME");
+        assumeTrue(home.isPresent(), "there is no JDK " + version + " here, so only the other one runs the program");
         List<String> command =
                 new ArrayList<>(List.of(home.get().resolve("bin/java").toString()));
         if (version == 25) {
