@@ -29,14 +29,14 @@
   <modules>
     <module>crdt-core</module>
     <module>crdt-net</module>
-    <module>crdt-spaces</module>
-    <module>integrations/crdt-android</module>
-    <module>integrations/crdt-jdbc</module>
-    <module>integrations/crdt-kafka</module>
-    <module>integrations/crdt-kotlin</module>
-    <module>integrations/crdt-yjs</module>
-    <module>integrations/crdt-server</module>
-    <module>integrations/crdt4j-spring-boot-starter</module>
+    <module>extensions/crdt-spaces</module>
+    <module>extensions/crdt-android</module>
+    <module>extensions/crdt-jdbc</module>
+    <module>extensions/crdt-kafka</module>
+    <module>extensions/crdt-kotlin</module>
+    <module>extensions/crdt-yjs</module>
+    <module>extensions/crdt-server</module>
+    <module>extensions/crdt4j-spring-boot-starter</module>
     <module>tools/crdt-inspector</module>
     <module>tools/crdt-testkit</module>
     <module>tools/crdt4j-bom</module>

@@ -259,7 +259,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../integrations/crdt-jdbc/src/test-support/java</source>
+                <source>${project.basedir}/../extensions/crdt-jdbc/src/test-support/java</source>
                 <source>${project.basedir}/../crdt-core/src/test-support/java/org/crdt4j/systems</source>
               </sources>
             </configuration>

@@ -184,7 +184,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../tools/crdt-inspector/src/browser/java</source>
-                <source>${project.basedir}/../integrations/crdt-jdbc/src/test-support/java</source>
+                <source>${project.basedir}/../extensions/crdt-jdbc/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

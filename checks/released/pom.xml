@@ -165,7 +165,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../../crdt-core/src/test-support/java</source>
-                <source>${project.basedir}/../../integrations/crdt-jdbc/src/test-support/java</source>
+                <source>${project.basedir}/../../extensions/crdt-jdbc/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

@@ -119,9 +119,9 @@
             </goals>
             <configuration>
               <sources>
-                <source>../../integrations/crdt4j-spring-boot-starter/src/test-support/java</source>
-                <source>../../integrations/crdt4j-spring-boot-starter/src/test/java</source>
-                <source>../../integrations/crdt-jdbc/src/test-support/java</source>
+                <source>../../extensions/crdt4j-spring-boot-starter/src/test-support/java</source>
+                <source>../../extensions/crdt4j-spring-boot-starter/src/test/java</source>
+                <source>../../extensions/crdt-jdbc/src/test-support/java</source>
                 <source>../spring-jpa/src/test/java</source>
               </sources>
             </configuration>

@@ -97,8 +97,8 @@
             </goals>
             <configuration>
               <sources>
-                <source>../../integrations/crdt-jdbc/src/test-support/java</source>
-                <source>../../integrations/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets</source>
+                <source>../../extensions/crdt-jdbc/src/test-support/java</source>
+                <source>../../extensions/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets</source>
               </sources>
             </configuration>
           </execution>

@@ -88,7 +88,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../../integrations/crdt-jdbc/src/test-support/java</source>
+                <source>${project.basedir}/../../extensions/crdt-jdbc/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

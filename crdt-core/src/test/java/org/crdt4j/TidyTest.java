@@ -29,7 +29,7 @@ final class TidyTest {
     @Test
     void sources_areTidy() throws IOException {
         List<Path> sources = sources();
-        for (String folder : List.of("crdt-core", "integrations", "tools", "checks")) {
+        for (String folder : List.of("crdt-core", "extensions", "tools", "checks")) {
             assertTrue(sources.stream().anyMatch(source -> source.startsWith(REPOSITORY.resolve(folder))), folder);
         }
         List<String> complaints = new ArrayList<>();

@@ -30,7 +30,7 @@ import org.openjdk.jol.info.GraphLayout;
  */
 public final class YjsProbe {
 
-    private static final Path PACKAGES = Path.of("integrations", "crdt-yjs", "src", "test", "js");
+    private static final Path PACKAGES = Path.of("extensions", "crdt-yjs", "src", "test", "js");
     private static final Path PLACE = Path.of("benchmarks", "target", "yjs");
     private static final long CLIENT = 1;
     private static final int LOADS = 20;

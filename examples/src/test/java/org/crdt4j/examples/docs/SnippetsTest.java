@@ -19,8 +19,8 @@ final class SnippetsTest {
     private static final List<Path> SOURCES = List.of(
             Path.of("src/test/java/org/crdt4j/examples/snippets"),
             Path.of("src/test/java/org/crdt4j/examples/snippets/programs"),
-            Path.of("../integrations/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"),
-            Path.of("../integrations/crdt4j-spring-boot-starter/src/test-support/java/org/crdt4j/spring/shop"),
+            Path.of("../extensions/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"),
+            Path.of("../extensions/crdt4j-spring-boot-starter/src/test-support/java/org/crdt4j/spring/shop"),
             Path.of("../checks/android/src/test/kotlin/com/example/shopping"),
             Path.of("../checks/android/src/test/kotlin/com/example/shopping/model"));
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();

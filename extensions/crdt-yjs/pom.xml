@@ -79,7 +79,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../../crdt-core/src/test-support/java</source>
-                <source>${project.basedir}/../../crdt-spaces/src/test-support/java</source>
+                <source>${project.basedir}/../crdt-spaces/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

@@ -6,20 +6,39 @@
     <groupId>org.crdt4j</groupId>
     <artifactId>crdt4j-parent</artifactId>
     <version>0.9.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>crdt-spaces</artifactId>
-  <name>crdt4j spaces</name>
-  <description>Replicated objects by user or document, kept in a database and loaded on use.</description>
+  <artifactId>crdt-jdbc</artifactId>
+  <name>crdt4j jdbc</name>
+  <description>Keeps spaces in PostgreSQL or SQLite.</description>
 
   <properties>
-    <doclint.packages>-org.crdt4j.spaces.cache,-org.crdt4j.spaces.client,-org.crdt4j.spaces.expiry,-org.crdt4j.spaces.host,-org.crdt4j.spaces.initial,-org.crdt4j.spaces.lease,-org.crdt4j.spaces.loaded,-org.crdt4j.spaces.log,-org.crdt4j.spaces.memory,-org.crdt4j.spaces.presence,-org.crdt4j.spaces.protocol,-org.crdt4j.spaces.rights,-org.crdt4j.spaces.runtime,-org.crdt4j.spaces.snapshot,-org.crdt4j.spaces.threads,-org.crdt4j.spaces.server,-org.crdt4j.spaces.socket.link</doclint.packages>
+    <doclint.packages>org.crdt4j.jdbc</doclint.packages>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <!-- HikariCP asks for an older one than slf4j-nop. -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
       <groupId>org.crdt4j</groupId>
-      <artifactId>crdt-core</artifactId>
+      <artifactId>crdt-spaces</artifactId>
+    </dependency>
+    <!-- Only to compile: NullAway reads the annotations of PostgreSQL's driver. -->
+    <dependency>
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>3.55.1</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -32,29 +51,32 @@
       <version>${errorprone.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- For SocketServlet. A servlet container brings these. -->
+    <!-- An application adds the driver of its database. -->
     <dependency>
-      <groupId>jakarta.servlet</groupId>
-      <artifactId>jakarta.servlet-api</artifactId>
-      <version>6.0.0</version>
-      <scope>provided</scope>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>jakarta.websocket</groupId>
-      <artifactId>jakarta.websocket-api</artifactId>
-      <version>2.1.1</version>
-      <scope>provided</scope>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>jakarta.websocket</groupId>
-      <artifactId>jakarta.websocket-client-api</artifactId>
-      <version>2.1.1</version>
-      <scope>provided</scope>
+      <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
-    <!-- The simulation of outcomes writes to sketches too. -->
     <dependency>
-      <groupId>com.dynatrace.hash4j</groupId>
-      <artifactId>hash4j</artifactId>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- A database that is refused. -->
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>2.3.232</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -76,7 +98,7 @@
 
   <build>
     <plugins>
-      <!-- What the house rules of the modules share, and the faults that tests of all stores use. -->
+      <!-- What the tests of the modules share. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -88,7 +110,8 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../crdt-core/src/test-support/java</source>
+                <source>${project.basedir}/../../crdt-core/src/test-support/java</source>
+                <source>${project.basedir}/../crdt-spaces/src/test-support/java</source>
                 <source>${project.basedir}/src/test-support/java</source>
               </sources>
             </configuration>

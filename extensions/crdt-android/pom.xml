@@ -9,21 +9,27 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>crdt-jdbc</artifactId>
-  <name>crdt4j jdbc</name>
-  <description>Keeps spaces in PostgreSQL or SQLite.</description>
+  <artifactId>crdt-android</artifactId>
+  <name>crdt4j android</name>
+  <description>Runs a client of spaces on Android, with its SQLite and OkHttp.</description>
 
   <properties>
-    <doclint.packages>org.crdt4j.jdbc</doclint.packages>
+    <doclint.packages>org.crdt4j.android</doclint.packages>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- HikariCP asks for an older one than slf4j-nop. -->
+      <!-- Jetty asks for an older one than slf4j-nop. -->
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <!-- OkHttp asks for an older one than Okio. -->
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib-jdk8</artifactId>
+        <version>1.9.10</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -33,50 +39,32 @@
       <groupId>org.crdt4j</groupId>
       <artifactId>crdt-spaces</artifactId>
     </dependency>
-    <!-- Only to compile: NullAway reads the annotations of PostgreSQL's driver. -->
+    <!-- The last version with one jar for Android and the JVM. -->
     <dependency>
-      <groupId>org.checkerframework</groupId>
-      <artifactId>checker-qual</artifactId>
-      <version>3.55.1</version>
-      <scope>provided</scope>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp</artifactId>
+      <version>4.12.0</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- For @GuardedBy, which exported classes must not use: javac would warn applications that lack it. -->
+    <!-- Stubs of API 16, which has all that the store uses. The device has the classes. -->
     <dependency>
-      <groupId>com.google.errorprone</groupId>
-      <artifactId>error_prone_annotations</artifactId>
-      <version>${errorprone.version}</version>
+      <groupId>com.google.android</groupId>
+      <artifactId>android</artifactId>
+      <version>4.1.1.4</version>
       <scope>provided</scope>
-    </dependency>
-    <!-- An application adds the driver of its database. -->
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.crdt4j</groupId>
-      <artifactId>crdt-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- A database that is refused. -->
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <version>2.3.232</version>
+      <artifactId>crdt-server</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -111,12 +99,23 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../../crdt-core/src/test-support/java</source>
-                <source>${project.basedir}/../../crdt-spaces/src/test-support/java</source>
-                <source>${project.basedir}/src/test-support/java</source>
+                <source>${project.basedir}/../crdt-spaces/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <!-- Android has no modules, and its API has no module name that a descriptor could require. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>org.crdt4j.android</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

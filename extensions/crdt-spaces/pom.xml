@@ -9,62 +9,53 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>crdt-android</artifactId>
-  <name>crdt4j android</name>
-  <description>Runs a client of spaces on Android, with its SQLite and OkHttp.</description>
+  <artifactId>crdt-spaces</artifactId>
+  <name>crdt4j spaces</name>
+  <description>Replicated objects by user or document, kept in a database and loaded on use.</description>
 
   <properties>
-    <doclint.packages>org.crdt4j.android</doclint.packages>
+    <doclint.packages>-org.crdt4j.spaces.cache,-org.crdt4j.spaces.client,-org.crdt4j.spaces.expiry,-org.crdt4j.spaces.host,-org.crdt4j.spaces.initial,-org.crdt4j.spaces.lease,-org.crdt4j.spaces.loaded,-org.crdt4j.spaces.log,-org.crdt4j.spaces.memory,-org.crdt4j.spaces.presence,-org.crdt4j.spaces.protocol,-org.crdt4j.spaces.rights,-org.crdt4j.spaces.runtime,-org.crdt4j.spaces.snapshot,-org.crdt4j.spaces.threads,-org.crdt4j.spaces.server,-org.crdt4j.spaces.socket.link</doclint.packages>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <!-- Jetty asks for an older one than slf4j-nop. -->
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-api</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <!-- OkHttp asks for an older one than Okio. -->
-      <dependency>
-        <groupId>org.jetbrains.kotlin</groupId>
-        <artifactId>kotlin-stdlib-jdk8</artifactId>
-        <version>1.9.10</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>
       <groupId>org.crdt4j</groupId>
-      <artifactId>crdt-spaces</artifactId>
-    </dependency>
-    <!-- The last version with one jar for Android and the JVM. -->
-    <dependency>
-      <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp</artifactId>
-      <version>4.12.0</version>
+      <artifactId>crdt-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Stubs of API 16, which has all that the store uses. The device has the classes. -->
+    <!-- For @GuardedBy, which exported classes must not use: javac would warn applications that lack it. -->
     <dependency>
-      <groupId>com.google.android</groupId>
-      <artifactId>android</artifactId>
-      <version>4.1.1.4</version>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
       <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+    </dependency>
+    <!-- For SocketServlet. A servlet container brings these. -->
+    <dependency>
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <version>6.0.0</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>org.crdt4j</groupId>
-      <artifactId>crdt-server</artifactId>
+      <groupId>jakarta.websocket</groupId>
+      <artifactId>jakarta.websocket-api</artifactId>
+      <version>2.1.1</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.websocket</groupId>
+      <artifactId>jakarta.websocket-client-api</artifactId>
+      <version>2.1.1</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- The simulation of outcomes writes to sketches too. -->
+    <dependency>
+      <groupId>com.dynatrace.hash4j</groupId>
+      <artifactId>hash4j</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -86,7 +77,7 @@
 
   <build>
     <plugins>
-      <!-- What the tests of the modules share. -->
+      <!-- What the house rules of the modules share, and the faults that tests of all stores use. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -99,23 +90,11 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../../crdt-core/src/test-support/java</source>
-                <source>${project.basedir}/../../crdt-spaces/src/test-support/java</source>
+                <source>${project.basedir}/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <!-- Android has no modules, and its API has no module name that a descriptor could require. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>org.crdt4j.android</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
