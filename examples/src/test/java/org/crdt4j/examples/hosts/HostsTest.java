@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -258,7 +259,10 @@ final class HostsTest {
             assertTrue(
                     System.nanoTime() - start < PATIENCE_NANOS,
                     () -> "waited for two minutes until " + what.get() + "\n" + network.logs());
-            TimeUnit.MILLISECONDS.sleep(250);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(250));
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
         }
     }
 }
