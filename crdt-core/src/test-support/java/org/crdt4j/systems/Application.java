@@ -37,6 +37,11 @@ public interface Application {
         return false;
     }
 
+    /** Returns whether the upkeep has forgotten an event that is still timely, so that its repetition is new. */
+    default boolean isForgotten(Event event, List<Event> withItsId, Instant now) {
+        return false;
+    }
+
     void upkeep(Site node, Action<Object> outbox, Traffic traffic);
 
     /** Returns the name of its object. */

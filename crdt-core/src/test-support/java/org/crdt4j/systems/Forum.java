@@ -70,6 +70,16 @@ public final class Forum implements Application {
         return event.kind() == Event.Kind.DELETED && !event.time().plus(KEEP).isBefore(now);
     }
 
+    /* A deletion is forgotten with its post, which may be days older. */
+    @Override
+    public boolean isForgotten(Event event, List<Event> withItsId, Instant now) {
+        return event.kind() == Event.Kind.DELETED
+                && Event.latest(Event.Kind.POSTED, withItsId)
+                        .filter(post ->
+                                post.time().plus(KEEP).plus(LATENESS.late()).isBefore(now))
+                        .isPresent();
+    }
+
     /* The reads do not show a post that waits or is too old, so this looks at the stored form: it has a parent and content. */
     @Override
     public boolean hasSubject(ReplicaObjects replica, Event event) {

@@ -120,7 +120,8 @@ public final class Traffic {
         } else if (event.time().isAfter(node.now().plus(Application.LATENESS.ahead()))) {
             expected = Arrival.TOO_FAR_AHEAD;
         } else {
-            expected = record(node, event) ? Arrival.NEW : Arrival.REPEATED;
+            boolean isForgotten = application.isForgotten(event, eventsOf(node, event.id()), node.rightTime());
+            expected = record(node, event) || isForgotten ? Arrival.NEW : Arrival.REPEATED;
         }
         RefusedEvents before = application.refused(objects);
         Arrival answer = application.consume(objects, event);
