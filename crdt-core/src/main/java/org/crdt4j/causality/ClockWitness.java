@@ -30,6 +30,11 @@ public interface ClockWitness {
         return 0;
     }
 
+    /** {@return by how much the clock was seen to be behind, or 0} It is called for each event, so it must be quick. */
+    default long lag(long tolerance) {
+        return 0;
+    }
+
     /** {@return whether this is the server of a device, whose own clock is never trusted} */
     default boolean isServer() {
         return false;

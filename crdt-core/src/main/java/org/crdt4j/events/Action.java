@@ -6,12 +6,13 @@ package org.crdt4j.events;
  * under no lock of the library.
  *
  * <p>An action runs <b>at least once</b>. One of the replicas that call {@code upkeep} runs all actions of an object,
- * so in a calm cluster each runs once. If that replica completes no action while one is due, another takes over after
+ * so without failures each runs once. If that replica stops running actions, another takes over after
  * about a minute, or after two periods of the upkeep if that is longer. An action can therefore run again after a crash,
  * on both sides of a partition, or if it takes over a minute.
  *
  * <p>New actions run before those that have failed. The next upkeep tries a failed one again. After further failures it
- * waits for 2 seconds, and twice as long each time, up to 5 minutes. Each replica counts its own failures.
+ * waits for 2 seconds, and twice as long each time, up to 5 minutes. Each replica counts its own failures. An upkeep
+ * returns when failures have taken a minute, and the next one goes on with the remaining actions.
  *
  * @param <T> what the action is about
  */

@@ -20,11 +20,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The actions that have never failed here come first, the oldest first. Those that fail slowly usually lie together,
  * so after each of them the pass goes on at the other end. Then come the failed ones whose wait is over, until one fails
- * slowly: new actions may have come meanwhile.
+ * slowly: new actions may have come meanwhile. The pass also ends once failures have taken a minute, since the upkeep of
+ * other objects may wait for its thread.
  */
 final class ActionRunner {
 
     private static final Duration SLOW = Duration.ofSeconds(1);
+    private static final Duration LONGEST_FAILING = Duration.ofMinutes(1);
 
     /** A call of the application. */
     interface Call {
@@ -51,6 +53,7 @@ final class ActionRunner {
 
     private final EventTable table;
     private final List<String> failed = new ArrayList<>();
+    private Duration failing = Duration.ZERO;
 
     private ActionRunner(EventTable table) {
         this.table = table;
@@ -115,7 +118,10 @@ final class ActionRunner {
 
     private boolean mayGoOn() {
         ActionLease lease = table.find(ActionLease.KEY, ActionLease.LAYOUT);
-        return !Thread.currentThread().isInterrupted() && lease != null && lease.holder() == table.writer();
+        return failing.compareTo(LONGEST_FAILING) < 0
+                && !Thread.currentThread().isInterrupted()
+                && lease != null
+                && lease.holder() == table.writer();
     }
 
     /** Runs an action if it is still due. Returns whether it has failed, and has taken long for that. */
@@ -134,7 +140,9 @@ final class ActionRunner {
                 mark(task, due.done);
                 return false;
             }
-            return !table.clock.now().isBefore(start.plus(SLOW));
+            Duration taken = Duration.between(start, table.clock.now());
+            failing = failing.plus(taken);
+            return taken.compareTo(SLOW) >= 0;
         } finally {
             RUNNING.remove(running);
         }

@@ -110,7 +110,7 @@ public final class Cases<V> {
         return table.counted(table.update(rows -> {
             CaseSummary known = rows.get(id, CaseSummary.LAYOUT);
             Payload opening = table.preferStored(payload, known == null ? null : known.opening());
-            Arrival arrival = table.lateness.of(time, table.clock.now());
+            Arrival arrival = table.lateness.of(time, table.clock.notBehind());
             return rows.accept(
                     id, known, CaseSummary.ofOpening(opening, required), arrival, stored -> stored.opening() != null);
         }));
@@ -136,7 +136,7 @@ public final class Cases<V> {
         Objects.requireNonNull(event.last(), "time");
         return table.counted(table.update(rows -> {
             CaseSummary known = rows.get(id, CaseSummary.LAYOUT);
-            Arrival arrival = table.lateness.ofEnding(event.last(), table.clock.now(), keep);
+            Arrival arrival = table.lateness.ofEnding(event.last(), table.clock.notBehind(), keep);
             boolean isOpened = known != null && known.opening() != null;
             return rows.accept(
                     id, known, event, isOpened && arrival == Arrival.TOO_LATE ? Arrival.NEW : arrival, hasEvent);

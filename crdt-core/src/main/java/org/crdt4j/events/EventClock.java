@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.crdt4j.replica.ReplicatedObject;
 
 /**
- * The clock of a replica, with what its peers or its server have said about it. Reads and the rule for lateness use
+ * The clock of a replica, with what its peers or its server have said about it. Reads use
  * {@link #now}, whose error stays at this replica. What cannot be undone at the others uses one of the checked times.
  */
 record EventClock(ReplicatedObject<?, ?, ?> object, Lateness lateness) {
@@ -16,6 +16,11 @@ record EventClock(ReplicatedObject<?, ?, ?> object, Lateness lateness) {
 
     Instant now() {
         return Instant.ofEpochMilli(object.wallMillis());
+    }
+
+    /** Returns the time for the rule of lateness. A node that is behind takes that of its peers, which may have settled until then. */
+    Instant notBehind() {
+        return Instant.ofEpochMilli(object.wallMillis() + object.clockWitness().lag(tolerance()));
     }
 
     /** Returns the present time, or the beginning of 1970 if the clock was seen to be wrong. */

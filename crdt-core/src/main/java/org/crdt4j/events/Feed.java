@@ -152,7 +152,7 @@ public final class Feed<V> {
     private Arrival accept(String id, Event event) {
         Keys.checked(id, "id");
         return table.counted(
-                table.update(rows -> event.accept(rows, rows.get(id, PostSummary.LAYOUT), table.clock.now())));
+                table.update(rows -> event.accept(rows, rows.get(id, PostSummary.LAYOUT), table.clock.notBehind())));
     }
 
     /** {@return a post, if the pages show it} */
@@ -174,11 +174,11 @@ public final class Feed<V> {
     /**
      * Returns up to {@code size} posts that are older than a cursor, the newest first. A shorter page is the last.
      *
-     * @param cursor the {@link Post#cursor} of the last post of the previous page
+     * @param cursor the {@link Post#cursor} of the last post of the previous page, or an empty text for the first page
      * @throws IllegalArgumentException if the text is no cursor
      */
     public List<Post<V>> before(String cursor, int size) {
-        return pageBefore(TimedKey.parse(cursor, NO_CURSOR), size);
+        return cursor.isEmpty() ? newest(size) : pageBefore(TimedKey.parse(cursor, NO_CURSOR), size);
     }
 
     private List<Post<V>> pageBefore(TimedKey place, int size) {

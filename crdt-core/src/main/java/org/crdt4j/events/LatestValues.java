@@ -83,7 +83,7 @@ public final class LatestValues<V> {
     }
 
     private Arrival accept(EventTable.Rows rows, String key, @Nullable Payload payload, Instant time) {
-        Instant now = table.clock.now();
+        Instant now = table.clock.notBehind();
         Arrival arrival = payload == null ? table.lateness.ofEnding(time, now, silence) : table.lateness.of(time, now);
         Newest stored = rows.get(key, LAYOUT);
         if (stored == null || table.clock.isFromTheFuture(stored.time, now)) {

@@ -153,7 +153,7 @@ public final class Stock {
         if (Balance.orNone(rows.get(Booking.balanceKey(key), Balance.LAYOUT)).covers(event.time())) {
             return Arrival.TOO_LATE;
         }
-        Arrival arrival = table.lateness.of(event.time(), table.clock.now());
+        Arrival arrival = table.lateness.of(event.time(), table.clock.notBehind());
         return rows.accept(key, rows.get(key, Booking.LAYOUT), event, arrival, hasEvent);
     }
 
@@ -231,7 +231,7 @@ public final class Stock {
         return table.lateness.closedBefore(table.clock.forSettling(), completeAsOf);
     }
 
-    /** {@return the number of settled orders whose action has not succeeded yet: the oversold ones, and the {@linkplain #withShipments shipments}} */
+    /** {@return the number of orders that an upkeep has settled and whose action has not succeeded yet: the oversold ones, and the {@linkplain #withShipments shipments}} */
     public int dueActions() {
         StockIndex index = table.index(StockIndex.EMPTY);
         return index.due().size()

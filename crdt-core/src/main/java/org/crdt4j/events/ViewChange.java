@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * <p>Their listeners are called like all {@linkplain org.crdt4j.replica.ListenerCalls listeners of a replica}: one at a
  * time, and under no lock. Changes of an ID that follow each other quickly may come as one. To keep a copy, subscribe
- * first and read then. A listener is no place for work that must not be lost; use an {@link Action} for that.
+ * first. Then read and fill the copy under a lock that the listener also takes. A listener is no place for work that must not be lost; use an {@link Action} for that.
  *
  * @param id the key of the value, or the ID of the case, post or order
  * @param before what was shown; empty if it has appeared

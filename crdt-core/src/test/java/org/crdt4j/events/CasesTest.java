@@ -291,13 +291,17 @@ final class CasesTest {
             decide("bad" + id);
         }
         decide("good");
-        cases.upkeep((key, payment) -> {
-            acted.add(payment.id());
-            if (!payment.id().equals("good")) {
-                round(Duration.ofSeconds(30));
-                throw new IllegalStateException("timed out");
-            }
-        });
+        for (int pass = 1; pass <= 25; pass++) {
+            cases.upkeep((key, payment) -> {
+                acted.add(payment.id());
+                if (!payment.id().equals("good")) {
+                    round(Duration.ofSeconds(30));
+                    throw new IllegalStateException("timed out");
+                }
+            });
+            assertEquals(1 + 2 * pass, acted.size()); // each upkeep returns after a minute of failures
+        }
+        assertEquals(51, Set.copyOf(acted).size());
         assertEquals(List.of("bad0", "good", "bad9", "bad1"), acted.subList(0, 4));
         acted.clear();
         for (int pass = 0; pass < 2; pass++) {

@@ -37,7 +37,8 @@ final class FeedTest {
         feed.post("e", "new", START);
         feed.edit("a", "edited", world.ago(-5));
         assertEquals(List.of("b", "a"), ids(feed.before(cursor, Integer.MAX_VALUE)));
-        for (String text : List.of("", "1.2", "x.y.z", Long.MAX_VALUE + ".2000000000.a")) {
+        assertEquals(feed.newest(2), feed.before("", 2));
+        for (String text : List.of(" ", "1.2", "x.y.z", Long.MAX_VALUE + ".2000000000.a")) {
             assertThrows(IllegalArgumentException.class, () -> feed.before(text, 1));
         }
     }

@@ -156,7 +156,7 @@ final class Cluster implements AutoCloseable {
         }
         time.updateAndGet(now -> now.plus(STEP));
         List<Node> running = new ArrayList<>(running());
-        /* A node whose clock is behind would accept events after their orders are settled, which the manual warns of. */
+        /* A node whose clock is behind takes events by the time of its peers from a moment on that the ledger cannot know. */
         List<Node> consumers = running.stream()
                 .filter(node -> !node.now().isBefore(node.rightTime()))
                 .toList();

@@ -57,7 +57,7 @@ final class PeerClocks implements ClockWitness {
     private final Map<Long, Sample> samples = new LinkedHashMap<>();
 
     /* the median, and the wall clock and the ticker at the last report */
-    private long lead;
+    private volatile long lead;
     private long wallAtReport;
     private long tickAtReport;
 
@@ -167,6 +167,11 @@ final class PeerClocks implements ClockWitness {
                 Duration.ofSeconds(Math.abs(error) / 1000),
                 error > 0 ? "ahead of" : "behind");
         return error;
+    }
+
+    @Override
+    public long lag(long tolerance) {
+        return lead < -tolerance ? Math.max(0, -error(tolerance)) : 0;
     }
 
     /* An application that never asks causes no additional report. */

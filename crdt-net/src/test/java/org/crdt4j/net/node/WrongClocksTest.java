@@ -155,6 +155,26 @@ final class WrongClocksTest extends LiveNodes {
     }
 
     @Test
+    void slowOneOfThreeNodes_takesEventsByTheTimeOfItsPeers() {
+        errors.put("slow", Duration.ofMinutes(-30));
+        GossipNode eu = node("eu");
+        GossipNode us = node("us", eu);
+        GossipNode slow = node("slow", eu, us);
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        do {
+            upkeep(slow);
+        } while (drivers(slow.replica()).put("driver", "", START) != Arrival.NEW && System.nanoTime() < end);
+        Instant settled = START.minus(Duration.ofMinutes(62));
+        assertEquals(
+                Arrival.TOO_LATE,
+                stock(slow.replica()).order("tea", "old", 1, settled).arrival());
+        assertEquals(Arrival.TOO_LATE, cases(slow.replica()).open("old", "", Set.of("bank"), settled));
+        assertEquals(Arrival.TOO_LATE, feed(slow.replica()).post("old", "", settled));
+        assertEquals(
+                Arrival.NEW, stock(slow.replica()).order("tea", "new", 1, START).arrival());
+    }
+
+    @Test
     void clockThatJumps_dropsNothing_evenWithoutALink() {
         GossipNode eu = node("eu");
         record(eu.replica());
