@@ -6,12 +6,12 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -52,7 +52,8 @@ final class LateEventsTest {
     void ride() {
         // snippet: events-ride
         Lateness lateness = Lateness.of(ofHours(1));
-        LatestValues<String> drivers = LatestValues.of(replica, "drivers", lateness, ofMinutes(5));
+        Duration silence = ofMinutes(5);
+        LatestValues<String> drivers = LatestValues.of(replica, "drivers", lateness, silence);
 
         drivers.put("ann", "Harbour", now.minusSeconds(12));
         Arrival older = drivers.put("ann", "Station", now.minusSeconds(40)); // REPEATED: it changes nothing
@@ -71,9 +72,15 @@ final class LateEventsTest {
         LatestValues<String> drivers = LatestValues.of(replica, "drivers", lateness, ofMinutes(5));
         Map<String, String> markers = new HashMap<>();
         // snippet: events-listener
-        Subscription subscription = drivers.onChange(change -> change.after()
-                .ifPresentOrElse(
-                        reading -> markers.put(change.id(), reading.value()), () -> markers.remove(change.id())));
+        Subscription subscription = drivers.onChange(change -> {
+            synchronized (markers) {
+                markers.remove(change.id());
+                change.after().ifPresent(reading -> markers.put(change.id(), reading.value()));
+            }
+        });
+        synchronized (markers) { // the read must not overwrite a newer change
+            drivers.snapshot().forEach((id, reading) -> markers.put(id, reading.value()));
+        }
         // end
         drivers.put("ann", "Harbour", now);
         assertEquals(Map.of("ann", "Harbour"), markers);
@@ -92,7 +99,8 @@ final class LateEventsTest {
         stock.order("tea", "o-1", 50, now.minus(ofMinutes(55)));
         for (int run = 0; run < 2; run++) {
             // snippet: events-dead-letter
-            Stock forOldEvents = Stock.of(replica, "stock", Lateness.of(ofDays(45)), ofDays(45));
+            Duration keep = ofDays(45);
+            Stock forOldEvents = Stock.of(replica, "stock", Lateness.of(keep), keep);
             forOldEvents.deliver("tea", "d-1", 1000, deliveredAt); // the time that the event carries
             // end
             now = now.plus(ofHours(2));
@@ -106,7 +114,8 @@ final class LateEventsTest {
     void payments() {
         for (int run = 0; run < 2; run++) {
             // snippet: events-payments
-            Cases<Integer> payments = Cases.of(replica, "payments", lateness, ofDays(180));
+            Duration keep = ofDays(180);
+            Cases<Integer> payments = Cases.of(replica, "payments", lateness, keep);
 
             payments.confirm("p-17", "bank", now); // an answer may come before its case
             payments.open("p-17", 4990, Set.of("bank", "fraud"), now.minusSeconds(2));
@@ -173,7 +182,8 @@ final class LateEventsTest {
     @Test
     void feed() {
         // snippet: events-feed
-        Feed<String> feed = Feed.of(replica, "feed", lateness, ofDays(30));
+        Duration keep = ofDays(30);
+        Feed<String> feed = Feed.of(replica, "feed", lateness, keep);
 
         feed.reply("b", "a", "Yes", now.minusSeconds(10)); // waits for the post "a"
         feed.post("a", "Lunch?", now.minusSeconds(20));
@@ -200,7 +210,8 @@ final class LateEventsTest {
                         .start()) {
             us.catchUp(1, ofMinutes(2)).join();
             // snippet: events-stock
-            Stock stock = Stock.of(replica, "stock", lateness, ofDays(45)).withShipments(outbox);
+            Duration keep = ofDays(45);
+            Stock stock = Stock.of(replica, "stock", lateness, keep).withShipments(outbox);
 
             stock.deliver("tea", "d-1", 5, now.minusSeconds(60));
             Stock.Answer answer = stock.order("tea", "o-2", 4, now); // isServed() is true, for now
@@ -220,19 +231,20 @@ final class LateEventsTest {
         }
     }
 
-    private boolean orderAll(String id, Map<String, Integer> lines, Instant time) {
+    private void orderAll(String id, Map<String, Integer> lines, Instant time) throws Exception {
         orders.put(id, lines);
         Stock stock = shop;
         // snippet: events-lines
-        boolean isWhole = true;
+        boolean isShort = false;
         for (var line : lines.entrySet()) { // the units by article
-            isWhole &= stock.order(line.getKey(), id, line.getValue(), time).isServed();
+            Stock.Answer answer = stock.order(line.getKey(), id, line.getValue(), time);
+            isShort |= answer.arrival() == Arrival.NEW && !answer.isServed();
         }
-        if (!isWhole) { // turn the customer away, and free the other articles at once
+        if (isShort) { // tell the customer, and free the other articles at once
+            outbox.run("apology/" + id, lines);
             lines.keySet().forEach(article -> stock.cancel(article, id, time));
         }
         // end
-        return isWhole;
     }
 
     private Set<String> articlesOf(String id) {
@@ -263,20 +275,78 @@ final class LateEventsTest {
     }
 
     @Test
-    void orderOfSeveralArticles_isShippedWholeOrNotAtAll() {
+    void orderOfSeveralArticles_isShippedWholeOrNotAtAll() throws Exception {
         shop.deliver("cup", "d", 3, now.minusSeconds(60));
         shop.deliver("saucer", "d", 2, now.minusSeconds(60));
         for (int run = 0; run < 2; run++) {
-            assertTrue(orderAll("set", Map.of("cup", 1, "saucer", 1), now));
-            assertTrue(orderAll("displaced", Map.of("cup", 1, "saucer", 1), now.plusSeconds(1)));
-            assertFalse(orderAll("short", Map.of("cup", 1, "saucer", 1), now.plusSeconds(2)));
-            assertTrue(orderAll("single", Map.of("cup", 1), now.plusSeconds(3)));
+            orderAll("set", Map.of("cup", 1, "saucer", 1), now);
+            orderAll("displaced", Map.of("cup", 1, "saucer", 1), now.plusSeconds(1));
+            orderAll("short", Map.of("cup", 1, "saucer", 1), now.plusSeconds(2));
+            orderAll("single", Map.of("cup", 1), now.plusSeconds(3));
         }
-        assertTrue(orderAll("late", Map.of("saucer", 1), now.minusSeconds(30)));
+        assertEquals(List.of("apology/short"), keys);
+        orderAll("late", Map.of("saucer", 1), now.minusSeconds(30));
+        orderAll("displaced", Map.of("cup", 1, "saucer", 1), now.plusSeconds(1)); // the queue repeats it
+        orderAll("dead letter", Map.of("cup", 1), now.minus(ofHours(2)));
         settleLines();
         settleLines();
-        assertEquals(Set.of("ship/late", "ship/set", "ship/single", "apology/displaced"), Set.copyOf(keys));
+        assertEquals(
+                Set.of("ship/late", "ship/set", "ship/single", "apology/short", "apology/displaced"), Set.copyOf(keys));
         assertEquals(List.of(1L, 0L), List.of(shop.available("cup"), shop.available("saucer")));
+    }
+
+    @Test
+    void smallerOrderOfSeveralArticles_replacesAllLines() throws Exception {
+        shop.deliver("cup", "d", 3, now.minusSeconds(60));
+        shop.deliver("saucer", "d", 3, now.minusSeconds(60));
+        orderAll("o", Map.of("cup", 3, "saucer", 3), now);
+        articlesOf("o").forEach(article -> shop.cancel(article, "o", now));
+        orderAll("o.b", Map.of("cup", 2, "saucer", 3), now.plusNanos(1));
+        settleLines();
+        assertEquals(Set.of("ship/o.b"), Set.copyOf(keys));
+        assertEquals(List.of(1L, 0L), List.of(shop.available("cup"), shop.available("saucer")));
+    }
+
+    @Test
+    void order_isShippedOnlyWhenItIsPaid_andRefundedIfItIsOversold() {
+        Cases<Integer> payments = Cases.of(replica, "payments", lateness, ofDays(180));
+        Stock stock = shop;
+        stock.deliver("tea", "d", 2, now.minusSeconds(60));
+        for (String id : List.of("a-slow", "b-declined", "c-oversold")) {
+            stock.order("tea", id, 1, now);
+            payments.open(id, 990, Set.of("bank"), now);
+        }
+        payments.reject("b-declined", "bank", now);
+        payments.confirm("c-oversold", "bank", now);
+        Runnable timer = () -> {
+            now = now.plus(ofHours(2));
+            Instant complete = now;
+            // snippet: events-paid-orders
+            Action<Stock.Order> ship = (key, order) -> {
+                var status = payments.get(order.id()).map(Cases.Case::status).orElse(Cases.Status.PENDING);
+                switch (status) {
+                    case CONFIRMED -> outbox.run(key, order);
+                    case REJECTED -> stock.cancel(order.article(), order.id(), now);
+                    case PENDING -> throw new IllegalStateException("not paid yet"); // it is tried again
+                }
+            };
+            stock.withShipments(ship).upkeep(complete, (key, order) -> payments.reject(order.id(), "stock", now));
+            payments.withRefunds(outbox).upkeep(outbox);
+            // end
+        };
+        timer.run();
+        assertEquals(
+                List.of(
+                        "payments/b-declined/rejected",
+                        "payments/c-oversold/rejected",
+                        "payments/c-oversold/refund/bank"),
+                keys);
+        keys.clear();
+        payments.confirm("a-slow", "bank", now);
+        timer.run();
+        timer.run();
+        assertEquals(List.of("stock/tea/a-slow/served", "payments/a-slow/confirmed"), keys);
+        assertEquals(1, stock.available("tea"));
     }
 
     @Test
