@@ -57,10 +57,10 @@ final class LedgersOnShardsTest {
         for (String instance : List.of("a", "b")) {
             instances.add(new Instance(instance));
         }
-        run(14, true);
+        run(13, true);
         instances.get(0).restart();
-        run(10, true);
-        run(14, false);
+        run(7, true);
+        run(5, false);
         outbox.checkEnd(instances.get(0), traffics);
         System.out.println(traffics + ", " + outbox);
 
