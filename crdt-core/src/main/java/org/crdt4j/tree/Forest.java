@@ -100,6 +100,11 @@ final class Forest<N, V> {
         return root;
     }
 
+    /** Returns whether any parent has ordered children. */
+    boolean hasOrder() {
+        return orderedParents > 0;
+    }
+
     Branch<N, V> trash() {
         return trash;
     }
@@ -222,8 +227,7 @@ final class Forest<N, V> {
 
     private FormerPlace<N> placeOf(Node<N, V> node) {
         SortKey<N> key = node.key();
-        return new FormerPlace<>(
-                idOf(node.parent).orElse(null), key == null ? null : key.position(), orderedParents > 0);
+        return new FormerPlace<>(idOf(node.parent).orElse(null), key == null ? null : key.position(), hasOrder());
     }
 
     /** Gives a step its key, and its target the anchors for that. */

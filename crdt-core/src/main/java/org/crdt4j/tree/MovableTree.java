@@ -28,6 +28,7 @@ import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.crdt4j.tree.Branch.Node;
+import org.crdt4j.tree.TreeOperation.Move;
 import org.crdt4j.tree.TreeOperation.Remove;
 import org.crdt4j.tree.TreeOperation.Rename;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  * lists the trash, and {@link #restore} puts a node back where it was.
  *
  * <p>A node goes to the end of its siblings, unless you give it an index or a sibling. It then gets a position as in a movable list, and stays there
- * when its neighbours are moved or removed concurrently. The first such operation below a parent lists the ids of its children. A replica of 0.8.0
+ * when its neighbours are moved or removed concurrently. From then on, a node that goes to the end gets a position too, below any parent. The first position
+ * below a parent lists the ids of its children. A replica of 0.8.0
  * or earlier keeps and forwards a tree with positions, but can use it only after its upgrade.
  *
  * <p>Replicas converge even if operations do not arrive in causal order; while some are missing, the operations that depend on them have no
@@ -346,13 +348,17 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * <p>It goes to the end of the top if that parent is removed too. It may also go there if its removal was {@linkplain #compact compacted} and
      * the tree had no positions at all when it was removed, because the state of such a tree does not have the parent.
      *
-     * @throws IllegalArgumentException if the node is not {@linkplain #isRemoved removed}
+     * <p>For a node that is in the tree, the operation has no effect, so a second click does no harm. Otherwise it is a move, and wins over an
+     * earlier concurrent move or removal of the node.
+     *
+     * @throws IllegalArgumentException if there never was such a node
      */
     @CheckReturnValue
     public TreeOperation<N, V> restore(N id) {
         Node<N, V> node = known(id);
         if (forest().isVisible(node)) {
-            throw new IllegalArgumentException("node " + id + " is in the tree: only a removed node can be restored");
+            /* Every replica skips a move below the node itself. A move to its present place would cancel concurrent moves. */
+            return new Move<>(node.id, Optional.of(node.id), Optional.empty());
         }
         FormerPlace<N> former = Objects.requireNonNull(node.order).former;
         N parent = former == null ? null : former.parent();

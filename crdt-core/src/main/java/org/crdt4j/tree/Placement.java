@@ -16,6 +16,7 @@ final class Placement<N, V> {
     private final Move<N, V> move;
     private final Branch<N, V> parent;
     private final Author author;
+    private final boolean treeHasOrder;
 
     /* the node itself, if it is a child of the parent; it is no neighbour of its new position */
     private final @Nullable Node<N, V> own;
@@ -25,12 +26,13 @@ final class Placement<N, V> {
         this.move = new Move<>(id, Forest.idOf(parent), name);
         this.parent = parent;
         this.author = author;
+        this.treeHasOrder = forest.hasOrder();
         this.own = node != null && node.parent == parent ? node : null;
     }
 
-    /** Puts the node at the end, unless it is a child already. Children that are not ordered stay so. */
+    /** Puts the node at the end, unless it is a child already. A tree without positions stays so. */
     TreeOperation<N, V> last() {
-        return parent.ordered == null || own != null ? move : between(parent.last, null);
+        return treeHasOrder && own == null ? between(parent.last, null) : move;
     }
 
     /** Puts the node where it has an index afterwards. */

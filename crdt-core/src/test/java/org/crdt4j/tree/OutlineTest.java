@@ -210,6 +210,52 @@ final class OutlineTest {
     }
 
     @Test
+    void inATreeWithPositions_indentedLinesGetPositionsToo() {
+        edit(ann, tree -> tree.addAfter("d", "c", ""));
+        List.of("b", "c", "d").forEach(id -> edit(ann, tree -> tree.move(id, "a")));
+        edit(ann, tree -> tree.remove("c"));
+        edit(ann, tree -> tree.restore("c"));
+        sync();
+        for (String line : List.of("1", "2")) {
+            edit(ann, tree -> tree.add("x" + line, "b"));
+            edit(bob, tree -> tree.add("y" + line, "b"));
+        }
+        sync();
+        assertEquals(List.of("b", "c", "d"), outline(bob).read(tree -> tree.children("a")));
+        assertEquals(List.of("x1", "x2", "y1", "y2"), outline(bob).read(tree -> tree.children("b")));
+    }
+
+    @Test
+    void restoringALineThatIsInTheTree_changesNothing_andCancelsNoMove() {
+        edit(ann, tree -> tree.remove("c"));
+        edit(ann, tree -> tree.restore("c"));
+        sync();
+        edit(bob, tree -> tree.move("c", "a"));
+        List<TreeChange<String, String>> heard = new ArrayList<>();
+        outline(ann).onChange(event -> heard.add(event.change()));
+        edit(ann, tree -> tree.restore("c"));
+        assertEquals("a b c", lines(ann));
+        assertEquals(List.of(), heard);
+        sync();
+        ann.compact(List.of(ann.version(), bob.version()));
+        outline(ann).read(tree -> {
+            tree.checkInvariants();
+            return tree.size();
+        });
+        assertEquals(List.of("plan", "a", "c"), outline(ann).read(tree -> tree.path("c")));
+    }
+
+    @Test
+    void aRestoreOfARemovedLine_isAMove_andWinsOverAnEarlierOne() {
+        edit(ann, tree -> tree.remove("c"));
+        sync();
+        edit(ann, tree -> tree.move("c", "a"));
+        edit(bob, tree -> tree.restore("c"));
+        sync();
+        assertEquals("a b c", lines(ann));
+    }
+
+    @Test
     void aTransaction_ordersSeveralLines_orNone() {
         assertThrows(
                 IndexOutOfBoundsException.class,
@@ -260,7 +306,7 @@ final class OutlineTest {
         assertThrows(IllegalArgumentException.class, () -> edit(ann, tree -> tree.moveBefore("plan", "a")));
         assertThrows(IllegalArgumentException.class, () -> edit(ann, tree -> tree.addAfter("a", "b", "")));
         assertThrows(IllegalArgumentException.class, () -> edit(ann, tree -> tree.addAfter("x", "unknown", "")));
-        assertThrows(IllegalArgumentException.class, () -> edit(ann, tree -> tree.restore("a")));
+        assertThrows(IllegalArgumentException.class, () -> edit(ann, tree -> tree.restore("unknown")));
         assertEquals("a b c", lines(ann));
     }
 }

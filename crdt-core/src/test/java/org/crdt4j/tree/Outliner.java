@@ -19,7 +19,7 @@ public final class Outliner {
                 .toList();
         int kind = random.nextInt(others.isEmpty() ? 3 : 9);
         if (kind == 0 && !isNew) {
-            return tree.contains(id) ? tree.remove(id) : tree.restore(id);
+            return tree.contains(id) && random.nextInt(8) > 0 ? tree.remove(id) : tree.restore(id);
         } else if (kind <= 1) {
             return isNew ? tree.addTop(id, id) : tree.moveToTop(id);
         } else if (kind == 2) {
