@@ -50,7 +50,8 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
     /**
      * Undoes the latest edit of this handle that still has an effect. Edits of other replicas and of other handles are kept, so give each
      * user a separate handle. Each call that changes the object is one edit, also an {@link #update}. Only keystrokes join: a word that
-     * is typed character by character is one edit, and so are adjacent characters that are deleted one by one. The latest 100 edits are kept.
+     * is typed character by character is one edit, and so are adjacent characters that are deleted one by one. The first key of a word may
+     * replace a selection. The latest 100 edits are kept.
      *
      * @return whether there was something to undo
      */
@@ -68,7 +69,8 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
     }
 
     /**
-     * Returns whether {@link #undo} would change the object now, as a menu needs to know. A change of another user can alter the answer.
+     * Returns whether {@link #undo} would return true now, as a menu needs to know. A change of another user can alter the answer. An edit of
+     * marks counts even if it changed nothing visible, as when plain text was unmarked.
      *
      * @return whether an edit of this handle still has an effect
      */
@@ -77,7 +79,7 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
     }
 
     /**
-     * Returns whether {@link #redo} would change the object now. A change of another user can alter the answer.
+     * Returns whether {@link #redo} would return true now. A change of another user can alter the answer.
      *
      * @return whether there is something to redo
      */

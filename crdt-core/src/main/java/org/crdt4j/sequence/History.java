@@ -12,7 +12,8 @@ import org.crdt4j.internal.Tentative;
  *
  * <p>{@link Editable#recordIn} records steps; {@link Editable#undo} and {@link Editable#redo} use them. Each recorded edit is a step, except
  * that keystrokes join: a word that is typed character by character is one step, and so are adjacent characters that are deleted one by one.
- * {@link #endStep} separates them. A transaction or a nested update that fails leaves the history as it was. A history belongs to one text or
+ * The first key of a word may replace a selection.
+ * {@link #endStep} separates keystrokes. A transaction or a nested update that fails leaves the history as it was. A history belongs to one text or
  * list, and is neither replicated nor stored. Thread-safe.
  */
 public final class History {
@@ -67,13 +68,13 @@ public final class History {
         return !undone.isEmpty();
     }
 
-    /** Returns whether an undo would change an object. */
+    /** Returns whether an undo would revert a step in an object. */
     @InternalApi
     public synchronized boolean canUndoIn(Editable live) {
         return canRevert(done, (EditableCrdt<?, ?>) live);
     }
 
-    /** Returns whether a redo would change an object. */
+    /** Returns whether a redo would make a step again in an object. */
     @InternalApi
     public synchronized boolean canRedoIn(Editable live) {
         return canRevert(undone, (EditableCrdt<?, ?>) live);

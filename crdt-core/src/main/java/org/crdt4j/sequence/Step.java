@@ -4,6 +4,7 @@ package org.crdt4j.sequence;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -127,8 +128,8 @@ final class Step {
 
     /** Includes the step that was recorded just before in this new one if this continues typing or deleting, and returns whether it did. */
     boolean absorbs(Step before) {
-        Spliced one = before.onlyEdit();
-        Spliced next = onlyEdit();
+        Spliced one = before.onlyEdit(true);
+        Spliced next = onlyEdit(false);
         if (one == null || next == null || !one.isContinuedBy(next)) {
             return false;
         }
@@ -145,13 +146,18 @@ final class Step {
         return true;
     }
 
-    /* returns null unless this part has one insert or removal, and otherwise only side effects */
-    private @Nullable Spliced onlyEdit() {
+    /* Returns null unless this part has one insert or removal, and otherwise only side effects. The first key of a word may replace a selection. */
+    private @Nullable Spliced onlyEdit(boolean mayReplace) {
         Spliced found = null;
         for (int index = 0; index < size(); index++) {
             Change change = changes.get(index);
             if (found == null && change instanceof Spliced spliced) {
                 found = spliced;
+            } else if (mayReplace
+                    && found instanceof Removed selection
+                    && change instanceof Inserted key
+                    && Objects.equals(key.previous(), selection.place().previous())) {
+                found = key;
             } else if (!change.isSideEffect()) {
                 return null;
             }

@@ -104,6 +104,44 @@ class HistoryTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void wordTypedOverASelection_isOneStep(boolean isMarked) {
+        ReplicatedRichText page = replica.richText("page");
+        page.append("a red door");
+        if (isMarked) {
+            page.mark(2, 5, "bold", true);
+            page.markExactly(2, 5, "link", "x");
+        }
+        List<Passage> before = page.passages();
+        page.replace(2, 5, "b");
+        page.insert(3, "l");
+        page.insert(4, "u");
+        page.insert(5, "e");
+        List<Passage> after = page.passages();
+
+        assertTrue(page.undo());
+        assertEquals(before, page.passages());
+        assertTrue(page.redo());
+        assertEquals(after, page.passages());
+    }
+
+    @Test
+    void keyOverASelection_joinsNoEarlierStep_andAnUpdateOfTwoPlacesNoLaterOne() {
+        type("ab");
+        mine.replace(1, 2, "c");
+        mine.update(text -> {
+            text.delete(0, 1);
+            text.append("d");
+        });
+        type("e");
+
+        for (String expected : List.of("cd", "ac", "ab", "")) {
+            assertTrue(mine.undo());
+            assertEquals(expected, mine.toString());
+        }
+    }
+
     @Test
     void additionsToAList_areStepsOfTheirOwn() {
         ReplicatedList<Character> letters = replica.list("letters");
