@@ -82,7 +82,9 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
 
     /**
      * Applies the changes that were made in a copy of the text, for instance in a form. Changes that others have made since are kept.
-     * Applying the same pair twice inserts its new text twice. The place of a change is a guess, see {@link Text#edit}, so an editor that
+     * A replacement that the text has already is not made again. Applying the same pair twice inserts the text that it only adds twice. A line in
+     * which the copy has new text is inserted again as a whole if others have deleted or replaced it since, and a line in which others have
+     * new text is not deleted. The place of a change is a guess, see {@link Text#edit}, so an editor that
      * knows the range calls {@link #replace(String, int, int, CharSequence)}.
      *
      * @param before the original copy

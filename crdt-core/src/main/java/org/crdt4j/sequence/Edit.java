@@ -3,7 +3,10 @@ package org.crdt4j.sequence;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the changes that were made in a copy of a sequence to the current sequence. */
 final class Edit {
@@ -17,7 +20,7 @@ final class Edit {
         void insert(int index, int from, int to);
     }
 
-    private static final int GONE = -1;
+    static final int GONE = -1;
 
     private final List<Differences.Hunk> hunks;
 
@@ -36,11 +39,41 @@ final class Edit {
 
     /** Returns the edit that applies the changes between two copies to the current text. */
     static Edit ofText(String before, List<Differences.Hunk> hunks, String after, String now) {
-        return new Edit(
-                before.length(),
-                hunks,
-                WordDifferences.between(before, now),
-                (insert, from, to) -> !belongsAfter(after, insert, now, from, to));
+        return new Edit(before.length(), hunks, WordDifferences.between(before, now), precedenceIn(after, now));
+    }
+
+    /**
+     * Returns the edit for a form, which knows only its two copies. It leaves out the replacements that the text has already, and keeps changes
+     * out of other lines. Its inserts refer to the changed copy with a further line break at the end.
+     */
+    static Edit ofForm(String before, String after, String now, Order order) {
+        List<Differences.Hunk> hunks = WordDifferences.between(before, after);
+        List<Differences.Hunk> meanwhile = WordDifferences.between(before, now);
+        if (meanwhile.isEmpty()) {
+            return new Edit(before.length(), hunks, meanwhile, precedenceIn(after, now));
+        }
+        Map<Integer, Differences.Hunk> replaced = new HashMap<>();
+        meanwhile.stream().filter(other -> !other.isOneSided()).forEach(other -> replaced.put(other.from(), other));
+        List<Differences.Hunk> changes = new ArrayList<>();
+        Edit edit = new Edit(before.length(), changes, meanwhile, precedenceIn(after, now));
+        LostLines lost = new LostLines(before, after, now, order, edit.present, edit.places);
+        for (List<Differences.Hunk> group : LostLines.byLine(hunks, before, after)) {
+            List<Differences.Hunk> missing = new ArrayList<>(group);
+            boolean isPartlyMade = missing.removeIf(hunk -> areSame(hunk, after, replaced.get(hunk.from()), now));
+            changes.addAll(isPartlyMade ? missing : lost.changesFor(group));
+        }
+        return edit;
+    }
+
+    private static boolean areSame(Differences.Hunk hunk, String after, Differences.@Nullable Hunk other, String now) {
+        return other != null
+                && other.to() == hunk.to()
+                && after.substring(hunk.otherFrom(), hunk.otherTo())
+                        .equals(now.substring(other.otherFrom(), other.otherTo()));
+    }
+
+    private static Precedence precedenceIn(String after, String now) {
+        return (insert, from, to) -> !belongsAfter(after, insert, now, from, to);
     }
 
     /* An insert stays next to the character before it, or the letters of two users who type at one place would alternate. But one that
@@ -109,6 +142,10 @@ final class Edit {
 
     /** Maps an index of the copy to the current sequence: after the preceding unit, or where that was. */
     int placeOf(int index) {
+        return placeOf(index, present, places);
+    }
+
+    static int placeOf(int index, int[] present, int[] places) {
         if (index == 0) {
             return 0;
         }

@@ -205,7 +205,9 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
 
     /**
      * Applies the changes that were made in a copy of this text, for instance in a form. Changes that others have made since are kept.
-     * Applying the same pair twice inserts its new text twice. Reads the whole text.
+     * A replacement that the text has already is not made again. Applying the same pair twice inserts the text that it only adds twice. A line in
+     * which the copy has new text is inserted again as a whole if others have deleted or replaced it since, and a line in which others have
+     * new text is not deleted. Reads the whole text.
      *
      * <p>The copies are compared by lines and words. A change that could lie in several places is put at the border of a line, a sentence or
      * a word. That is a guess, so an editor that knows the range calls {@link #replace(String, int, int, CharSequence)}.
@@ -217,7 +219,7 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
      */
     public Causal<SequenceStore> edit(String before, String after) {
         wellFormed(after);
-        return make(Edit.ofText(before, WordDifferences.between(before, after), after, value()), after);
+        return make(Edit.ofForm(before, after, value(), order()), after);
     }
 
     private Causal<SequenceStore> make(Edit edit, String after) {
@@ -229,7 +231,8 @@ public final class Text extends OrderedCrdt<TextChange> implements Mergeable<Tex
 
             @Override
             public void insert(int index, int from, int to) {
-                insertUnits(index, after.substring(from, to).toCharArray());
+                String text = to > after.length() ? after.substring(from) + "\n" : after.substring(from, to);
+                insertUnits(index, text.toCharArray());
             }
         }));
     }

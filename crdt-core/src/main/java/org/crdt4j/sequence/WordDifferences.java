@@ -222,7 +222,9 @@ final class WordDifferences {
                 .mapToInt(hunk -> hunk.otherTo() - hunk.otherFrom())
                 .sum();
         int kept = to - words.from() - removed;
-        boolean isExtendedOrShortened = letters.size() <= 2 && (removed == 0 || inserted == 0);
+        /* A letter in the middle of several removed lines is no shortened word, as the x of a tick is no rest of "Fix". */
+        int ends = firstLineStart(one, whole.from() + 1, to) <= to ? 1 : 2;
+        boolean isExtendedOrShortened = letters.size() <= ends && (removed == 0 || inserted == 0);
         return isExtendedOrShortened || kept >= 2L * Math.max(removed, inserted) ? letters : List.of(whole);
     }
 

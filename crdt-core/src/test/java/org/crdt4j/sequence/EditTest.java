@@ -99,6 +99,92 @@ class EditTest {
         assertEquals(expected, alice.value().replace('\n', '/'));
     }
 
+    /* The columns are the copy, the forms that another user has saved since, the changed copy, and the result. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [ ] tea/[ ] jam/     | [ ] jam/               | [x] tea/[ ] jam/     | [x] tea/[ ] jam/
+            [ ] tea/[ ] jam/     | [ ] tea/[ ] oil/       | [ ] tea/[x] jam/     | [ ] tea/[x] jam/[ ] oil/
+            [ ] tea/[ ] jam      | [ ] tea/[ ] oil        | [ ] tea/[x] jam      | [ ] tea/[x] jam/[ ] oil
+            [ ] tea/[ ] jam      | [ ] tea                | [ ] tea/[x] jam      | [ ] tea/[x] jam
+            tea/jam/oil          | tea                    | tea/jam now/oil      | tea/jam now
+            [ ] tea/[ ] jam/     | [ ] tea/[ ] oil/       | [ ] tea/             | [ ] tea/[ ] oil/
+            [ ] tea/[ ] jam      | [ ] tea/[ ] oil        | [ ] tea              | [ ] tea/[ ] oil
+            [ ] tea/[ ] jam/     | [x] tea/[ ] jam/       | [ ] jam/             | [x] tea/[ ] jam/
+            [x] tea/[ ] jam/A/   | [ ] tea/[ ] jam/A/     | A/                   | [ ] tea/A/
+            A/[ ] tea/[ ] jam    | A/[x] tea/[ ] jam      | A                    | A/[x] tea
+            A/[ ] tea/[ ] jam    | A/[ ] tea/[x] jam      | A                    | A/[x] jam
+            A/[ ] tea/[ ] jam    | A/[ ] oil/[ ] jam      | A                    | A/[ ] oil
+            A/[ ] tea/           | A/[x] tea/             | A/[ ] oil/           | A/[ ] oil/[x] tea/
+            A/[ ] tea            | A/[x] tea              | A/[ ] oil            | A/[ ] oil/[x] tea
+            A/[ ] tea/[ ] jam/   | A/[ ] oil/             | A/[ ] tea/[x] jam/   | A/[ ] oil/[x] jam/
+            A/[ ] fix it/[ ] jam/ | A/[ ] jam/            | A/[x] jam/           | A/[x] jam/
+            red tea/jam/         | tea/jam/               | jam/                 | jam/
+            tea/jam/             | tea/oil/jam/           | jam/                 | oil/jam/
+            tea/red jam/         | tea/                   | tea/jam/             | tea/
+            tea/jam/             | tea/                   | tea/oil/jam/         | tea/oil/
+            tea/jam              | tea                    | tea/jam/oil          | tea/oil
+            A/[ ] get jam/       | A/>A/[ ] get oil/      | A/[x] get jam/       | A/[x] get jam/[ ] get oil/
+            A/[ ] get jam/       | A/[ ] get oil/         | A/[x] get jam/       | A/[x] get oil/
+            tea                  | jam                    | tea now              | jam now
+            [ ] tea/[ ] jam/     | [x] tea/[ ] jam/       | [x] tea/[x] jam/     | [x] tea/[x] jam/
+            [ ] tea/             | [x] tea now/           | [x] tea/             | [x] tea now/
+            [ ] tea/[ ] jam/     | [x] jam/               | [ ] tea/[x] jam/     | [x] jam/
+            to Cork by bus       | to Sligo by bus        | to Sligo by train    | to Sligo by train
+            votes/               | votes/yes/             | votes/yes/           | votes/yes/yes/
+            """)
+    void oldForm_changesNoOtherLine_andRepeatsNoReplacement(
+            String copy, String saved, String changed, String expected) {
+        alice.append(copy.replace('/', '\n'));
+        for (String form : saved.split(">", -1)) {
+            alice.edit(alice.value(), form.replace('/', '\n'));
+        }
+
+        alice.edit(copy.replace('/', '\n'), changed.replace('/', '\n'));
+
+        assertEquals(expected, alice.value().replace('\n', '/'));
+    }
+
+    @Test
+    void textThatWasOverwrittenAsAWhole_isStillMergedByWords() {
+        String copy = "Plan\nWe meet in Cork at noon.\n";
+        alice.append(copy);
+        alice.replace(0, copy.length(), copy.replace("Cork", "Sligo"));
+
+        alice.edit(copy, copy.replace("noon", "six"));
+
+        assertEquals("Plan\nWe meet in Sligo at six.\n", alice.value());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void oldForm_ticksItsOwnTask_whicheverWasDeleted(boolean hasCarriageReturn, boolean endsWithBreak) {
+        String lineBreak = hasCarriageReturn ? "\r\n" : "\n";
+        String end = endsWithBreak ? lineBreak : "";
+        List<String> tasks = List.of("- [ ] Get tea", "- [ ] Get the jam", "- [ ] Ring Ann", "- [ ] Get oil");
+        String copy = String.join(lineBreak, tasks) + end;
+        for (int deleted = 0; deleted < tasks.size(); deleted++) {
+            for (String task : tasks) {
+                Text text = new Text(context(3));
+                text.append(copy);
+                List<String> lines = new ArrayList<>(tasks);
+                lines.remove(deleted);
+                text.edit(copy, String.join(lineBreak, lines) + end);
+                lines.add("- [ ] Get salt");
+                text.edit(text.value(), String.join(lineBreak, lines) + end);
+                String ticked = task.replace("[ ]", "[x]");
+
+                text.edit(copy, copy.replace(task, ticked));
+
+                lines.remove(task);
+                lines.add(ticked);
+                assertEquals(
+                        lines.stream().sorted().toList(),
+                        text.value().lines().sorted().toList(),
+                        "deleted " + deleted + ", " + ticked);
+            }
+        }
+    }
+
     @Test
     void wordTypedBeforeOneWithTheSameLetter_takesNoPartOfIt() {
         RichText page = new RichText(context(1));
