@@ -142,7 +142,7 @@ public final class DurableStorage implements Storage {
         try {
             DurableStorage storage = new DurableStorage(new Directory(directory), durability, disk, lock);
             opened = true;
-            IdentityWarnings.log(directory, storage.isCopy(), storage.mayBeEarlier());
+            IdentityWarnings.log(directory, storage.isCopy(), storage.mayBeEarlier(), storage.mayHaveForgotten());
             return storage;
         } finally {
             if (!opened) {

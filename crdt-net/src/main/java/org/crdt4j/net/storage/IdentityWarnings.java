@@ -12,7 +12,7 @@ final class IdentityWarnings {
 
     private IdentityWarnings() {}
 
-    static void log(Path directory, boolean isCopy, boolean mayBeEarlier) {
+    static void log(Path directory, boolean isCopy, boolean mayBeEarlier, boolean mayHaveForgotten) {
         if (isCopy) {
             LOGGER.log(
                     Level.WARNING,
@@ -24,6 +24,12 @@ final class IdentityWarnings {
                     "{0} was in use when the machine stopped, or its files were changed since, or it was on another"
                             + " machine. So this may be a restored earlier state: its replica keeps the data"
                             + " and takes a new identity",
+                    directory);
+        } else if (mayHaveForgotten) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "{0} may lack its last records, because it was not closed or its journal is damaged: its replica keeps"
+                            + " the data and takes a new identity, the next incarnation of its old one",
                     directory);
         }
     }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.house.Scale;
+import org.crdt4j.net.node.CapturedLog;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -130,10 +131,18 @@ final class DurableStorageTest {
             replica.set("tags").add("new");
             killed = copy(directory, directory.resolve("killed"));
         }
-        try (Replica replica = open(DurableStorage.open(directory, Durability.PROCESS_CRASH))) {
+        try (CapturedLog log = new CapturedLog();
+                Replica replica = open(DurableStorage.open(directory, Durability.PROCESS_CRASH))) {
             assertEquals(0, replica.id().incarnation());
+            assertEquals(List.of(), log.with("new identity"));
         }
-        try (Replica replica = open(DurableStorage.open(killed, Durability.PROCESS_CRASH, ANYWHERE))) {
+        try (CapturedLog log = new CapturedLog();
+                Replica replica = open(DurableStorage.open(killed, Durability.PROCESS_CRASH, ANYWHERE))) {
+            assertEquals(
+                    1,
+                    log.with(killed + " may lack its last records", "new identity")
+                            .size(),
+                    log::toString);
             assertEquals(1, replica.id().incarnation());
             assertEquals(Set.of("new"), Set.copyOf(replica.<String>set("tags").snapshot()));
         }
