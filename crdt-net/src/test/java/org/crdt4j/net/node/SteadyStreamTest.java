@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.dissemination.Outbox;
@@ -72,5 +74,36 @@ final class SteadyStreamTest {
         write(500);
         cluster.run(Duration.ofSeconds(1));
         assertEquals(500, heard.get());
+    }
+
+    /* The link to a node that joins during the stream pauses at other times, so each peer is often ahead of the other when they compare. */
+    @Test
+    void listenersOfTwoPeers_hearEachChange_whenAnAnswerOvertakesThePausedPushes() {
+        cluster.faults = new Faults(0, 0, 0, 0, 30_000, 60_000, cluster.faults.bufferBytes(), 0, 0, Set.of());
+        write(12);
+        List<Replica> peers =
+                List.of(peer.replica.replica(), cluster.add(3, 1).replica.replica());
+        write(1000);
+        assertEquals(2, peer.engine.roster().size());
+        long answers = answersAt(peers);
+        List<AtomicInteger> heard = List.of(new AtomicInteger(), new AtomicInteger());
+        long[] lacking = new long[2];
+        for (int index = 0; index < 2; index++) {
+            AtomicInteger calls = heard.get(index);
+            peers.get(index).onChange("visits", change -> calls.incrementAndGet());
+            lacking[index] = writer.replica.replica().counter("visits").value()
+                    - peers.get(index).counter("visits").value();
+        }
+        write(10_000);
+        cluster.run(Duration.ofMillis(2));
+        assertTrue(answersAt(peers) > answers, "no peer has asked the other for changes");
+        assertEquals(10_000 + lacking[0], heard.get(0).get());
+        assertEquals(10_000 + lacking[1], heard.get(1).get());
+    }
+
+    private static long answersAt(List<Replica> replicas) {
+        return replicas.stream()
+                .mapToLong(replica -> replica.stats().answersCompleted())
+                .sum();
     }
 }
