@@ -382,7 +382,7 @@ final class Engine {
     private void rejected(Link link, RejectReason reason, long now) {
         counters.rejectedByPeer(reason);
         link.spare = reason == RejectReason.SPARE;
-        noteCut(link, reason);
+        noteReason(link, reason);
         outputs.tell(listener -> listener.rejectedBy(reason, link.remote.toString()));
         if (reason == RejectReason.SELF && link.seed != null) {
             peers.claimsToBeSelf(link.seed, now);
@@ -390,7 +390,10 @@ final class Engine {
         hangUp(link, now);
     }
 
-    private void noteCut(Link link, RejectReason reason) {
+    private void noteReason(Link link, RejectReason reason) {
+        if (link.phase == Link.Phase.GREETING && link.seed != null) {
+            peers.readiness().survey().handshakeFailed(link.seed, reason);
+        }
         if (reason == RejectReason.CUT && link.peer != null) {
             departure().isCut(link.peerId());
         }
@@ -471,7 +474,7 @@ final class Engine {
                 peers.quarantine().add(link.peer.replica(), now);
             }
             count(reason, link.remote);
-            noteCut(link, reason);
+            noteReason(link, reason);
             sendRejectAndEnd(link, reason, now);
         }
     }

@@ -3,12 +3,14 @@ package org.crdt4j.net.node;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.crdt4j.net.internal.BoundedMap;
+import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.platform.RetryingLock;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,11 @@ final class FormationLog {
 
     /** A warning names so many addresses or members, and counts the others. */
     private static final int NAMED = 8;
+
+    private static final String UNREACHABLE =
+            "Start that machine, let the firewall admit that address, or take the address out of the seeds or of their name";
+    private static final String CLOSED =
+            "If the connection ends before a node answers and the seed is a load balancer, let it also lead to nodes that are not ready";
 
     /** A member that is alive, and for how many nanoseconds it has had no link. */
     record Unlinked(MemberStatus member, long nanos) {}
@@ -46,16 +53,41 @@ final class FormationLog {
         }
     }
 
-    void waitsForSilentSeeds(List<PeerAddress> silent, long nanos) {
-        warnings.accept(notReady(nanos) + "it waits for " + listed(silent, this::described)
-                + ". A seed that is silent or refuses this node may have the data of the cluster. Start that machine, let the firewall"
-                + " admit that address, or take the address out of the seeds or of their name");
+    /** Warns of seeds that may have the data; {@code reasons} says why handshakes with them have failed. */
+    void waitsForSilentSeeds(List<PeerAddress> silent, Map<PeerAddress, RejectReason> reasons, long nanos) {
+        String remedies = silent.stream()
+                .map(seed -> remedy(seed, reasons.get(seed)))
+                .distinct()
+                .collect(Collectors.joining(". "));
+        warnings.accept(notReady(nanos) + "it waits for " + listed(silent, seed -> described(seed, reasons.get(seed)))
+                + ". A seed that is silent or refuses this node may have the data of the cluster. " + remedies);
+    }
+
+    private String remedy(PeerAddress seed, @Nullable RejectReason reason) {
+        String failure = failureAt(seed);
+        if (failure != null && !failure.isEmpty()) {
+            return UNREACHABLE;
+        } else if (reason == null) {
+            return failure == null ? UNREACHABLE : CLOSED;
+        }
+        return switch (reason) {
+            case TRUNCATED -> CLOSED;
+            case LATE_HANDSHAKE ->
+                "If a seed accepts the connection and does not answer, check that a node listens at that port and is not paused";
+            case WRONG_SECRET -> "Give this node and the seed the same secret";
+            case WRONG_CLUSTER -> "Give this node and the seed the same name of the cluster, or correct the seeds";
+            case UNPROTECTED, WRONG_MAGIC ->
+                "Check the port, and give this node and the seed the same protection: TLS, a secret or none";
+            case BAD_CERTIFICATE, WRONG_IDENTITY -> "Check the certificates of this node and of the seed";
+            default -> "The Javadoc of RejectReason explains " + reason;
+        };
     }
 
     void waitsForFirstSeed(List<PeerAddress> down, long nanos) {
-        warnings.accept(notReady(nanos) + "no node answers at " + listed(down, this::described)
-                + ". While a seed is down, only the first node in the list of seeds may found a cluster. Start that node, or correct"
-                + " the seeds");
+        warnings.accept(
+                notReady(nanos) + "no node answers at " + listed(down, this::described)
+                        + ". While a seed is down, only the first node in the list of seeds may found a cluster, and this node is not the first"
+                        + " in its own list. Start the seeds that are down, or give all nodes the same list, with a running node first");
     }
 
     void waitsForFounder(long nanos) {
@@ -89,6 +121,14 @@ final class FormationLog {
                 + " load balancer");
     }
 
+    void shareAddress(List<String> names, PeerAddress address) {
+        warnings.accept(
+                "lists several members that are alive at the one address " + NodeLog.printable(address.toString())
+                        + ": " + listed(names, NodeLog::printable)
+                        + ". A load balancer, a proxy or NAT probably hides their own addresses, so links open late or never, and replica IDs"
+                        + " can pile up. Set advertise on each node, with an address that leads to that node alone");
+    }
+
     private String described(Unlinked unlinked) {
         PeerAddress address = unlinked.member().address();
         return NodeLog.printable(unlinked.member().name()) + (address == null ? "" : " at " + described(address))
@@ -96,18 +136,23 @@ final class FormationLog {
     }
 
     private String described(PeerAddress address) {
-        String failure = failureAt(address);
+        return described(address, null);
+    }
+
+    private String described(PeerAddress address, @Nullable RejectReason reason) {
+        String ofDial = Objects.requireNonNullElse(failureAt(address), "");
+        String failure = ofDial.isEmpty() && reason != null ? reason.toString() : ofDial;
         String text = address.equals(SeedDiscovery.SEED) ? address.host() : address.toString();
         return NodeLog.printable(failure.isEmpty() ? text : text + " (" + failure + ")");
     }
 
-    /* A name with a single address is dialed itself. */
-    private String failureAt(PeerAddress address) {
+    /* Returns null if no dial has ended yet. A name with a single address is dialed itself. */
+    private @Nullable String failureAt(PeerAddress address) {
         int slash = address.host().indexOf('/');
         PeerAddress name = slash > 0 ? new PeerAddress(address.host().substring(0, slash), address.port()) : address;
         lock.lock();
         try {
-            return failures.getOrDefault(address, failures.getOrDefault(name, ""));
+            return failures.getOrDefault(address, failures.get(name));
         } finally {
             lock.unlock();
         }

@@ -49,6 +49,7 @@ final class Members {
     private final Membership membership;
     private final PartialView view;
     private final MissingLinks missingLinks;
+    private final SharedAddresses sharedAddresses;
     private long knownDeadline = Long.MAX_VALUE;
     private final long exchange;
     private long reunionAt;
@@ -85,6 +86,7 @@ final class Members {
         exchange = PROBES_AN_EXCHANGE * probe;
         view = new PartialView(config.limits().mesh(), probe, exchange, random, now);
         missingLinks = new MissingLinks(config, random, outputs, roster, seeds, membership, view);
+        sharedAddresses = new SharedAddresses(membership, outputs, probe, now);
         reunionAt = now + exchange;
     }
 
@@ -248,6 +250,7 @@ final class Members {
         }
         membership.tick(now);
         missingLinks.tick(member -> isUnlinkedOnPurpose(member, now), now);
+        sharedAddresses.tick(now);
         settle(now);
         lookAround = view.isDue(now);
         if (lookAround) {

@@ -138,6 +138,9 @@ final class NodeLog implements NodeListener {
     public void rejected(RejectReason reason, String remote) {
         if (isNews(reason.toString(), PeerAddress.parse(remote))) {
             String format = LOST.contains(reason) ? "{0}: lost the link with {1}: {2}" : "{0}: refused {1}: {2}";
+            if (reason == RejectReason.LATE_HANDSHAKE) {
+                format = "{0}: closed the connection with {1}, which did not complete the handshake in time: {2}";
+            }
             LOGGER.log(level(reason), format, name, remote, reason);
         }
     }

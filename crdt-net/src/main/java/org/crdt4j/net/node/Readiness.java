@@ -4,6 +4,7 @@ package org.crdt4j.net.node;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import org.crdt4j.net.membership.Seeds;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.LinkMessage.Status;
 import org.crdt4j.net.message.LinkMessage.Status.Stage;
+import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Reaction;
 import org.jspecify.annotations.Nullable;
@@ -177,7 +179,8 @@ final class Readiness {
     private @Nullable Consumer<FormationLog> causeOfWait(long waited) {
         SeedSurvey.Unreached unreached = unreached();
         if (!unreached.silent().isEmpty()) {
-            return log -> log.waitsForSilentSeeds(unreached.silent(), waited);
+            Map<PeerAddress, RejectReason> reasons = survey.reasons();
+            return log -> log.waitsForSilentSeeds(unreached.silent(), reasons, waited);
         } else if (!mayFound) {
             return log -> log.waitsForFounder(waited);
         } else if (!unreached.down().isEmpty() && !survey.isFirstSeed()) {

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.membership.Seeds;
 import org.crdt4j.net.message.LinkMessage.Status.Stage;
+import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,9 @@ final class SeedSurvey {
     /* how often each address has led to this node, or to another one without data */
     private final Map<PeerAddress, Integer> attempts = new HashMap<>();
 
+    /* why the latest handshake at an address has failed; only the log uses it */
+    private final Map<PeerAddress, RejectReason> reasons = new HashMap<>();
+
     SeedSurvey(NodeConfig config, Seeds<PeerAddress> seeds) {
         this.seeds = seeds;
         own.add(config.listen());
@@ -63,6 +67,7 @@ final class SeedSurvey {
         if (addresses.replace(seed, List.copyOf(found)) != null) {
             findings.keySet().removeIf(address -> !isListed(address));
             attempts.keySet().removeIf(address -> !isListed(address));
+            reasons.keySet().removeIf(address -> !isListed(address));
         }
     }
 
@@ -108,6 +113,20 @@ final class SeedSurvey {
 
     void answered(PeerAddress dialed, ReplicaId peer) {
         note(dialed, new Finding(Kind.PEER, peer));
+        reasons.remove(resolved(dialed));
+    }
+
+    /** Notes the reason for which either end has given up a handshake. */
+    void handshakeFailed(PeerAddress dialed, RejectReason reason) {
+        PeerAddress address = resolved(dialed);
+        if (isListed(address)) {
+            reasons.put(address, reason);
+        }
+    }
+
+    /** Returns why the latest handshake has failed, for each address at which that is known. */
+    Map<PeerAddress, RejectReason> reasons() {
+        return Map.copyOf(reasons);
     }
 
     /** Notes a failed attempt. */

@@ -8,13 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.InMemoryNetwork;
+import org.crdt4j.net.transport.KeyRing;
 import org.crdt4j.net.transport.PeerAddress;
+import org.crdt4j.net.transport.SecretTransport;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
@@ -127,7 +131,45 @@ final class FormationLogTest {
         assertWaitsWith(
                 node("203.0.113.1", 7400).seeds("far:7400", "near:7400"),
                 "no node answers at far/203.0.113.2:7400 (java.net.ConnectException",
-                "only the first node in the list of seeds");
+                "only the first node in the list of seeds",
+                "Start the seeds that are down, or give all nodes the same list");
+    }
+
+    @Test
+    void seedWithAnotherSecret_isNamedWithThatRemedy() throws InterruptedException {
+        byte[] secret = new byte[32];
+        new Random(1).nextBytes(secret);
+        try (GossipNode seed = node("203.0.113.2", 7400)
+                .transport(new SecretTransport(KeyRing.of(secret), network))
+                .start()) {
+            new Random(2).nextBytes(secret);
+            assertWaitsWith(
+                    node("203.0.113.1", 7400)
+                            .transport(new SecretTransport(KeyRing.of(secret), network))
+                            .seeds("far:7400"),
+                    "it waits for far/" + seed.address() + " (WRONG_SECRET)",
+                    "cluster. Give this node and the seed the same secret");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, TRUNCATED, seed:7400 (TRUNCATED), nodes that are not ready",
+        "true, , seed:7400, nodes that are not ready",
+        "true, LATE_HANDSHAKE, seed:7400 (LATE_HANDSHAKE), is not paused",
+        "true, WRONG_CLUSTER, seed:7400 (WRONG_CLUSTER), same name of the cluster",
+        "true, TOO_MANY_PEERS, seed:7400 (TOO_MANY_PEERS), RejectReason explains TOO_MANY_PEERS",
+        "false, WRONG_SECRET, seed:7400 (java.net.SocketException: no route), firewall",
+    })
+    void remedyForASeed_followsItsLatestFailure(boolean connects, RejectReason reason, String cause, String remedy) {
+        List<String> lines = new ArrayList<>();
+        FormationLog log = new FormationLog(lines::add);
+        PeerAddress seed = new PeerAddress("seed", 7400);
+        log.dialed(seed, connects ? null : new SocketException("no route"));
+        log.waitsForSilentSeeds(List.of(seed), reason == null ? Map.of() : Map.of(seed, reason), 0);
+        String line = lines.get(0);
+        assertTrue(line.contains("it waits for " + cause + ". ") && line.contains(remedy), line);
+        assertEquals(!connects, line.contains("firewall"), line);
     }
 
     @Test

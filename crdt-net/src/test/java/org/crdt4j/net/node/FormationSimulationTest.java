@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.member.MemberState;
@@ -230,6 +231,36 @@ final class FormationSimulationTest {
             cluster.run(Duration.ofSeconds(150));
             assertEquals(List.of(), warnings(), story);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ADVERTISED", "HIDES_SOURCE"})
+    void membersAtTheAddressOfABalancer_areWarnedOfOnce(Balancer balancer) {
+        begin(0, balancer);
+        startAtTheFirst(3);
+        cluster.run(Duration.ofMinutes(5));
+        for (SimulatedNode<FakeReplica> node : running) {
+            assertEquals(
+                    balancer == Balancer.HIDES_SOURCE ? 1 : 0,
+                    node.warnings.stream()
+                            .filter(line ->
+                                    line.matches(".*at the one address .*: replica-., replica-.\\. .*advertise.*"))
+                            .count(),
+                    node.warnings::toString);
+        }
+    }
+
+    @Test
+    void processesThatAreKilledAndReplacedAtOneAddress_areNoWarning() {
+        AtomicInteger identities = new AtomicInteger();
+        cluster = new SimulatedCluster<>(0, port -> new FakeReplica(identities.incrementAndGet()));
+        startAtTheFirst(3);
+        for (int round = 0; round < 40; round++) {
+            cluster.run(Duration.ofSeconds(3));
+            running.get(2).crash();
+            running.set(2, cluster.add(3, 1));
+        }
+        assertEquals(List.of(), warnings());
     }
 
     @Test
