@@ -167,7 +167,7 @@ final class RecordPlace {
             Object shown = collections.convert(
                     conversion.shown(stored, in.classes().declaredChanges().registrations()));
             components[index] = shown;
-            if (!Contents.areSame(stored, stored(shown, in.classes()))) {
+            if (!Contents.areExactlySame(stored, stored(shown, in.classes()))) {
                 otherForms.add(new OtherForm(this, shown, stored));
             }
         } catch (Conversion.Unknown unknown) {

@@ -298,7 +298,7 @@ final class ValueClasses {
             } catch (IncompatibleTypeException unreadable) {
                 throw new IllegalArgumentException(problems.get(0), unreadable);
             }
-            if (!known.problemsOf(copy, isRegistered).equals(problems) || !Contents.areSame(value, copy)) {
+            if (!known.problemsOf(copy, isRegistered).equals(problems) || !Contents.areExactlySame(value, copy)) {
                 throw new IllegalArgumentException(problems.get(0));
             }
         }

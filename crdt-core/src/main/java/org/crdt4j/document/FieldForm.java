@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Supplier;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.UnknownValue;
@@ -22,6 +23,7 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.internal.ChangesInPlace;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.internal.Counterparts;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.StoredCopies;
 import org.crdt4j.map.KeptReads;
@@ -343,8 +345,9 @@ final class FieldForm {
      * @param before the value that was read, null if the field was absent
      * @param after the new value, null to remove the field
      */
+    @SuppressWarnings("ReferenceEquality") // most unchanged values are the same object
     void compare(Place place, @Nullable Object before, @Nullable Object after, WritePlan plan) {
-        if (Contents.areSame(before, after)) {
+        if (before == after || form.edits().areSame(before, after)) {
             return;
         }
         if (after == null) {
@@ -417,8 +420,8 @@ final class FieldForm {
     }
 
     private void set(Place place, Set<?> read, Set<?> wanted, WritePlan plan) {
-        Set<?> before = withoutTracesOfLooking(read);
-        Set<?> after = withoutTracesOfLooking(wanted);
+        Set<?> before = withCounterpartsIn(place::elements, withoutTracesOfLooking(read));
+        Set<?> after = withCounterpartsIn(() -> before, withoutTracesOfLooking(wanted));
         Set<Object> edited = form.hasTwins().get() ? changedInPlace(before, after) : Set.of();
         for (Object stored : edited.isEmpty() ? Set.of() : place.elements()) {
             if (form.shown(stored, place.toString()).filter(edited::contains).isPresent()) {
@@ -468,6 +471,15 @@ final class FieldForm {
         return plain;
     }
 
+    /* The same holds for an element that the application has built again, which has no original. */
+    private Set<?> withCounterpartsIn(Supplier<Set<?>> earlier, Set<?> elements) {
+        if (!form.hasTwins().get() || elements instanceof SortedSet) {
+            return elements;
+        }
+        Set<?> aligned = new LinkedHashSet<>(Counterparts.<Object>aligned(earlier.get(), elements, form.edits()));
+        return aligned.size() == elements.size() ? aligned : elements;
+    }
+
     /* Returns the elements that still equal their earlier state, as they do if equals compares only an id. */
     private Set<Object> changedInPlace(Set<?> before, Set<?> after) {
         Map<Object, Object> earlier = new HashMap<>();
@@ -491,9 +503,10 @@ final class FieldForm {
         List<Object> old = present.storedFormOf(before, Map.of(), StoredCopies.forTrial());
         List<Object> changed = new ArrayList<>(present.withUnknownParts(after));
         /* Nested collections take their form from the items that they replace, so both lists need the same source. */
-        List<Object> now = form.isConverted() && changed.stream().anyMatch(StoredPart::isContainer)
+        List<Object> written = form.isConverted() && changed.stream().anyMatch(StoredPart::isContainer)
                 ? StoredList.storedFormOf(changed, before, old, form, copies)
                 : present.storedFormOf(changed, byInstance(before, old), copies);
+        List<Object> now = Counterparts.aligned(old, written, form.edits());
         Set<Object> known = new HashSet<>();
         old.forEach(item -> known.add(Contents.keyOf(item)));
         now.stream()

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.internal.Contents;
-import org.crdt4j.internal.Edits;
 import org.crdt4j.map.KeptReads;
 import org.jspecify.annotations.Nullable;
 
@@ -145,20 +144,13 @@ record MapForm(KeyForm keys, FieldForm values, boolean isQuantities, Advice advi
         }
     }
 
-    /* The two are different twins if the document has been loaded again. */
-    private boolean areSameApartFromLooking(Object present, Object before) {
-        Edits edits = new Edits(values.form().changes().registrations());
-        return Contents.areSame(present, before)
-                || (values.hasTwins() && (edits.isUnedited(present, before) || edits.isUnedited(before, present)));
-    }
-
     /* a change that has arrived since the record was read is kept, as a concurrent one would be */
     private void remove(List<Place> entry, Object before, WritePlan plan) {
         Object present = values.read(entry).orNull();
         if (present == null) {
             return;
         }
-        if (areSameApartFromLooking(present, before) || plan.isCurrent()) {
+        if (values.form().edits().areSame(present, before) || plan.isCurrent()) {
             values.compare(entry, present, null, plan);
         } else if (values.kind() == Kind.COUNTER) {
             BigInteger rest = FieldForm.big(present).subtract(FieldForm.big(before));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -14,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.internal.Counterparts;
 import org.crdt4j.internal.StoredCopies;
 import org.crdt4j.sequence.ItemSources;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredList {
 
-    private static final int NEW = -1;
+    private static final int NEW = Counterparts.NONE;
 
     private final ValueForm form;
     private final List<Object> shown = new ArrayList<>();
@@ -81,7 +80,7 @@ final class StoredList {
      * @param known the stored forms of some instances, for the case that this list lacks them
      */
     List<Object> storedFormOf(List<?> items, Map<Object, Object> known, StoredCopies copies) {
-        int[] origins = originsOf(shown, items);
+        int[] origins = Counterparts.indexesIn(shown, items, form.edits());
         List<@Nullable Object> found = new ArrayList<>(items.size());
         List<Object> added = new ArrayList<>();
         for (Object item : items) {
@@ -127,7 +126,7 @@ final class StoredList {
 
     /** Returns a list of the record in stored form. Each hidden item follows the nearest earlier item that stays. */
     List<Object> replacedBy(List<?> items, StoredCopies copies) {
-        int[] origins = originsOf(shown, items);
+        int[] origins = Counterparts.indexesIn(shown, items, form.edits());
         boolean[] stays = new boolean[shown.size()];
         Arrays.stream(origins).filter(origin -> origin != NEW).forEach(origin -> stays[origin] = true);
         List<Object> known = storedFormOf(items, Map.of(), copies);
@@ -147,30 +146,5 @@ final class StoredList {
         for (int place = from; place == from || (place <= stays.length && !stays[place - 1]); place++) {
             result.addAll(hidden.getOrDefault(place, List.of()));
         }
-    }
-
-    /* For each item, the index of the shown item that it is, or a negative number. Equal items are paired from both ends, and in order between them. */
-    static int[] originsOf(List<?> shown, List<?> list) {
-        List<?> items = new ArrayList<>(list);
-        int[] origins = new int[items.size()];
-        int start = 0;
-        int end = items.size();
-        int shownEnd = shown.size();
-        for (; start < end && start < shownEnd && Contents.areSame(shown.get(start), items.get(start)); start++) {
-            origins[start] = start;
-        }
-        while (start < end && start < shownEnd && Contents.areSame(shown.get(shownEnd - 1), items.get(end - 1))) {
-            origins[--end] = --shownEnd;
-        }
-        Map<Object, Queue<Integer>> unpaired = new HashMap<>();
-        for (int index = start; index < shownEnd; index++) {
-            unpaired.computeIfAbsent(Contents.keyOf(shown.get(index)), none -> new ArrayDeque<>(1))
-                    .add(index);
-        }
-        for (int index = start; index < end; index++) {
-            Queue<Integer> equal = unpaired.get(Contents.keyOf(items.get(index)));
-            origins[index] = equal == null || equal.isEmpty() ? NEW : equal.remove();
-        }
-        return origins;
     }
 }

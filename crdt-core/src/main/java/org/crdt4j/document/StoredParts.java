@@ -12,6 +12,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.internal.Counterparts;
+import org.crdt4j.internal.Edits;
 import org.crdt4j.internal.StoredCopies;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +49,7 @@ final class StoredParts {
 
     /* Equal items are paired first. The changed ones take the places of the missing ones in their order. */
     private List<Supplier<StoredPart>> keptOfAll(List<StoredPart> before, List<StoredPart> after) {
-        int[] origins = StoredList.originsOf(shownOf(before), shownOf(after));
+        int[] origins = Counterparts.indexesIn(shownOf(before), shownOf(after), Edits.WITHOUT_CODEC);
         Queue<StoredPart> missing = new ArrayDeque<>(StoredList.missingOf(before, origins));
         List<Supplier<StoredPart>> kept = new ArrayList<>();
         for (int index = 0; index < origins.length; index++) {

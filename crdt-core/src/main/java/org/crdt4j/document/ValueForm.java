@@ -24,6 +24,7 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.CollectionConverter;
 import org.crdt4j.internal.Conversion;
 import org.crdt4j.internal.Conversions;
+import org.crdt4j.internal.Edits;
 import org.crdt4j.internal.ForeignValue;
 import org.crdt4j.internal.Mutability;
 import org.crdt4j.internal.Shrinking;
@@ -104,6 +105,11 @@ record ValueForm(
                 component,
                 hasTwins,
                 hasConverted);
+    }
+
+    /** Returns the comparison of values that knows the custom codecs. */
+    Edits edits() {
+        return Edits.of(changes.registrations());
     }
 
     /** Returns why some values of the declared type cannot be stored, if there are such values. */

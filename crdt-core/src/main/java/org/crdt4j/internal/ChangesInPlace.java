@@ -24,6 +24,7 @@ public final class ChangesInPlace {
     private final @Nullable Form form;
 
     private final boolean areMadeByUpdate;
+    private boolean hasAskedGetters;
 
     /**
      * The earlier record of a write may be older than the document.
@@ -38,7 +39,12 @@ public final class ChangesInPlace {
 
     private ChangesInPlace(Registrations classes, @Nullable Form form, boolean areMadeByUpdate) {
         this.classes = classes;
-        this.edits = new Edits(classes);
+        this.edits = new Edits(classes, true) {
+            @Override
+            void noteGetters() {
+                hasAskedGetters = true;
+            }
+        };
         this.form = form;
         this.areMadeByUpdate = areMadeByUpdate;
     }
@@ -72,7 +78,9 @@ public final class ChangesInPlace {
     public static Object withoutTracesOfLooking(Object value, Registrations classes) {
         Pair pair = PairTable.ALL.ofTwin(value);
         Object original = pair == null ? null : KeptValue.valueOf(pair.original());
-        if (original == null || original.equals(value) || !new Edits(classes).isUnedited(original, value)) {
+        if (original == null
+                || original.equals(value)
+                || !Edits.ofTwins(classes).areSame(original, value)) {
             return value;
         }
         /* An element that equals none of its copies is stored itself. */
@@ -177,11 +185,13 @@ public final class ChangesInPlace {
         Object noEdit = pair.history().noEdit();
         if (earlier == null || (noEdit != null && hasContent(twin, noEdit))) {
             return null;
-        } else if (!edits.isUnedited(earlier, twin)) {
+        }
+        hasAskedGetters = false;
+        if (!edits.areSame(earlier, twin)) {
             return earlier;
-        } else if (edits.hasAskedGetters() && !pair.isAnnounced()) {
+        } else if (hasAskedGetters && !pair.isAnnounced()) {
             Object lookedAt = ValueCopier.contentOf(twin, classes);
-            if (edits.isUnedited(earlier, lookedAt)) { // another thread may have edited the twin since
+            if (edits.areSame(earlier, lookedAt)) { // another thread may have edited the twin since
                 pair.noteNoEdit(lookedAt);
             }
         }
@@ -192,7 +202,7 @@ public final class ChangesInPlace {
         Object content = KeptValue.valueOf(kept);
         return content == null
                 ? Pieces.fingerprintOf(twin) == KeptValue.fingerprintOf(kept)
-                : edits.isUnedited(content, twin);
+                : edits.areSame(content, twin);
     }
 
     /* The replica of this twin was closed. If the document still has the content that the twin had, that takes the place of the original. */

@@ -178,7 +178,7 @@ public final class CollectionConverter {
                 || Modifier.isAbstract(base.getModifiers())
                 || Contents.storedFieldsOf(type).stream()
                         .allMatch(field ->
-                                Contents.areSame(Contents.valueOf(field, value), Contents.valueOf(field, copy)));
+                                Contents.areExactlySame(Contents.valueOf(field, value), Contents.valueOf(field, copy)));
     }
 
     private static Object generalViewOf(Object container) {

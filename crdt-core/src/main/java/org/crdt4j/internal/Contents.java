@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Records and data classes are compared by component, collections and arrays by element, and other classes of the application by field.
  * The {@code equals} of such a class has to agree only if some of its fields cannot be read, or are transient and differ. The keys of a map are found by
- * their {@code equals}. Thread-safe.
+ * their {@code equals}. A field that only looking has filled does not count, see {@link Edits}. Thread-safe.
  */
 @SuppressWarnings("ReferenceEquality") // most unchanged values are the same object
 public final class Contents {
@@ -52,16 +52,17 @@ public final class Contents {
             List<Function<Object, @Nullable Object>> readers,
             boolean areAll,
             boolean isContainer,
+            boolean isRecord,
             @Nullable InstanceFields fields) {}
 
-    private static final Parts OPAQUE = new Parts(List.of(), false, false, null);
-    private static final Parts CONTAINER = new Parts(List.of(), false, true, null);
+    private static final Parts OPAQUE = new Parts(List.of(), false, false, false, null);
+    private static final Parts CONTAINER = new Parts(List.of(), false, true, false, null);
 
     private static final PerClass<Parts> PARTS = new PerClass<>() {
         @Override
         protected Parts computeValue(Class<?> type) {
             if (SHOWN_BY_TEXT.contains(type)) {
-                return new Parts(List.of(Object::toString), true, false, null);
+                return new Parts(List.of(Object::toString), true, false, false, null);
             }
             if (type.isArray() || Enum.class.isAssignableFrom(type) || Reflection.isOfPlatform(type)) {
                 return isContainer(type) ? CONTAINER : OPAQUE;
@@ -74,6 +75,11 @@ public final class Contents {
         }
     };
 
+    /** Hashes a value that is no container. */
+    private interface Hasher {
+        int hashOf(Object value, int levels, Hasher ofParts);
+    }
+
     private record Key(@Nullable Object value, int depth) {
         @Override
         public boolean equals(Object other) {
@@ -82,20 +88,29 @@ public final class Contents {
 
         @Override
         public int hashCode() {
-            return hashOf(value, HASHED_LEVELS);
+            return hashOf(value, HASHED_LEVELS, Contents::hashOfParts);
         }
     }
 
     private Contents() {}
 
-    /** Returns whether two values have the same content. */
+    /** Returns whether two values have the same content, apart from the traces of looking at either. */
     public static boolean areSame(@Nullable Object one, @Nullable Object other) {
+        return areSame(one, other, 0, Edits.WITHOUT_CODEC);
+    }
+
+    /** Like {@link #areSame}, but every field counts and no getter runs. This tells whether a copy has lost anything. */
+    public static boolean areExactlySame(@Nullable Object one, @Nullable Object other) {
         return areSame(one, other, 0, null);
     }
 
-    /** Returns a key for a hash table, which equals the keys of the values with the same content. */
+    /** Returns a key for a hash table, which equals the keys of {@linkplain #areExactlySame exact} copies. See also {@link Counterparts}. */
     public static Object keyOf(@Nullable Object value) {
-        return value instanceof String || value instanceof Integer ? value : new Key(value, 0);
+        return keyOf(value, 0);
+    }
+
+    static Object keyOf(@Nullable Object value, int depth) {
+        return value instanceof String || value instanceof Integer ? value : new Key(value, depth);
     }
 
     /** Returns whether {@link #areSame} can recognise a copy of a value. It cannot if a part has hidden state and no {@code equals}. */
@@ -162,11 +177,17 @@ public final class Contents {
         return PARTS.get(value.getClass()) == OPAQUE;
     }
 
+    /** Returns the fields of a bean, or null for any other value. */
+    static @Nullable InstanceFields fieldsOfBean(Object value) {
+        Parts parts = PARTS.get(value.getClass());
+        return parts.isRecord ? null : parts.fields;
+    }
+
     static boolean areSameInAnyOrder(Collection<?> one, Collection<?> other) {
         return one.size() == other.size() && countsOf(one, 0).equals(countsOf(other, 0));
     }
 
-    /** Compares two values. If edits are given, the first value is a stored one, and they compare the objects of the application. */
+    /** Compares two values. If edits are given, they compare the objects of the application; otherwise every field counts. */
     static boolean areSame(@Nullable Object one, @Nullable Object other, int depth, @Nullable Edits edits) {
         if (one == other || one == null || other == null || depth > MAX_DEPTH) {
             return one == other;
@@ -183,8 +204,8 @@ public final class Contents {
         if (parts == OPAQUE || one.getClass() != other.getClass()) {
             return parts == OPAQUE && one.equals(other);
         }
-        if (edits != null && parts.fields != null) {
-            return edits.isUnedited(one, other, parts.fields, depth + 1);
+        if (edits != null && parts.fields != null && (!parts.isRecord || edits.comparesFieldsOfRecords())) {
+            return edits.areSame(one, other, parts.fields, depth + 1);
         }
         for (int index = 0; index < parts.readers.size(); index++) {
             Function<Object, @Nullable Object> reader = parts.readers.get(index);
@@ -212,7 +233,7 @@ public final class Contents {
                     && first.size() == second.size()
                     && (first.isEmpty()
                             || areInSameOrder(first, second, depth, edits)
-                            || (first instanceof Set && countsOf(first, depth).equals(countsOf(second, depth))));
+                            || (first instanceof Set && areInAnyOrder(first, second, depth, edits)));
         }
         if (one instanceof Map<?, ?> first) {
             return other instanceof Map<?, ?> second && haveSameEntries(first, second, depth, edits);
@@ -258,6 +279,12 @@ public final class Contents {
         return true;
     }
 
+    private static boolean areInAnyOrder(Collection<?> one, Collection<?> other, int depth, @Nullable Edits edits) {
+        return edits == null
+                ? countsOf(one, depth).equals(countsOf(other, depth))
+                : Counterparts.existForAll(one, other, edits, depth);
+    }
+
     private static Map<Key, Integer> countsOf(Collection<?> elements, int depth) {
         Map<Key, Integer> counts = new HashMap<>();
         elements.forEach(element -> counts.merge(new Key(element, depth), 1, Integer::sum));
@@ -283,42 +310,64 @@ public final class Contents {
         }
     }
 
-    private static int hashOf(@Nullable Object value, int levels) {
+    /** Returns a hash of what the codec stores of a value, without some fields of its beans. */
+    static int hashWithout(Set<Field> ignored, @Nullable Object whole, Edits edits) {
+        return hashOf(whole, HASHED_LEVELS, (value, levels, hasher) -> {
+            InstanceFields fields = fieldsOfBean(value);
+            if (fields == null) {
+                return hashOfParts(value, levels, hasher);
+            }
+            Object written = edits.writtenFor(value);
+            if (written != null) {
+                return hashOf(written, levels, hasher);
+            }
+            int hash = 0;
+            for (Field field : fields.stored()) {
+                hash = 31 * hash + (ignored.contains(field) ? 0 : hashOf(valueOf(field, value), levels, hasher));
+            }
+            return hash;
+        });
+    }
+
+    private static int hashOf(@Nullable Object value, int levels, Hasher hasher) {
         if (value == null || levels == 0) {
             return 0;
         }
+        return PARTS.get(value.getClass()).isContainer
+                ? hashOfElements(value, levels - 1, hasher)
+                : hasher.hashOf(value, levels - 1, hasher);
+    }
+
+    private static int hashOfParts(Object value, int levels, Hasher hasher) {
         Parts parts = PARTS.get(value.getClass());
-        if (parts.isContainer) {
-            return hashOfElements(value, levels - 1);
-        }
         int hash = parts == OPAQUE ? value.hashCode() : 0;
         for (Function<Object, @Nullable Object> reader : parts.readers) {
-            hash = 31 * hash + hashOf(reader.apply(value), levels - 1);
+            hash = 31 * hash + hashOf(reader.apply(value), levels, hasher);
         }
         return hash;
     }
 
-    private static int hashOfElements(Object container, int levels) {
+    private static int hashOfElements(Object container, int levels, Hasher hasher) {
         if (container instanceof Optional<?> optional) {
-            return hashOf(optional.orElse(null), levels);
+            return hashOf(optional.orElse(null), levels, hasher);
         }
         if (container instanceof Map<?, ?> map) {
             return map.values().stream()
-                    .mapToInt(value -> hashOf(value, levels))
+                    .mapToInt(value -> hashOf(value, levels, hasher))
                     .sum();
         }
         if (container instanceof Map.Entry<?, ?> entry) {
-            return hashOf(entry.getKey(), levels);
+            return hashOf(entry.getKey(), levels, hasher);
         }
         if (container instanceof Object[] array) {
-            return hashOfElements(Arrays.asList(array), levels);
+            return hashOfElements(Arrays.asList(array), levels, hasher);
         }
         if (!(container instanceof Collection<?> elements)) {
             return Arrays.deepHashCode(new Object[] {container});
         }
         int hash = 0;
         for (Object element : elements) {
-            hash = (elements instanceof Set ? hash : 31 * hash) + hashOf(element, levels);
+            hash = (elements instanceof Set ? hash : 31 * hash) + hashOf(element, levels, hasher);
         }
         return hash;
     }
@@ -327,7 +376,7 @@ public final class Contents {
         List<Function<Object, @Nullable Object>> readers = new ArrayList<>();
         RecordType.of(type).parts().forEach(part -> readers.add(part::valueIn));
         InstanceFields fields = RecordType.isRecord(type) ? InstanceFields.of(type) : null;
-        return new Parts(readers, true, false, fields != null && fields.areAll() ? fields : null);
+        return new Parts(readers, true, false, true, fields != null && fields.areAll() ? fields : null);
     }
 
     private static Parts fieldsOf(Class<?> type) {
@@ -353,7 +402,7 @@ public final class Contents {
         }
         return readers.isEmpty()
                 ? OPAQUE
-                : new Parts(readers, areAll && each == Object.class, false, InstanceFields.of(type));
+                : new Parts(readers, areAll && each == Object.class, false, false, InstanceFields.of(type));
     }
 
     /** Returns the fields of a class of the application that hold its content, made accessible. */

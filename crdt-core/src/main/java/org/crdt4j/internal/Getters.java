@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.crdt4j.platform.PerClass;
 import org.crdt4j.platform.Reflection;
@@ -67,7 +68,7 @@ final class Getters {
         List<Method> getters = new ArrayList<>(CANDIDATES.get(bean.getClass()));
         List<Object> copies = new ArrayList<>(2);
         while (!getters.isEmpty() && copies.size() < 2) {
-            Object copy = ValueCopier.copyOf(bean, classes);
+            Object copy = ValueCopier.trialOf(bean, classes);
             if (copy == bean) {
                 break;
             }
@@ -79,12 +80,28 @@ final class Getters {
         return copies;
     }
 
+    /** Adds the fields that the getters of a value change, if it is a bean. */
+    static void addFilledFields(Object value, Registrations classes, Set<Field> filled) {
+        InstanceFields fields = Contents.fieldsOfBean(value);
+        if (fields == null) {
+            return;
+        }
+        for (Object copy : appliedToCopiesOf(value, classes)) {
+            for (Field field : fields.stored()) {
+                if (!Contents.areExactlySame(Contents.valueOf(field, value), Contents.valueOf(field, copy))) {
+                    filled.add(field);
+                }
+            }
+        }
+    }
+
     /* A method such as getAndReset or getNextNumber is an edit. */
     private static boolean actsAsGetter(Method method, Object bean) {
         try {
             Object first = method.invoke(bean);
             List<@Nullable Object> fields = valuesIn(bean);
-            return Contents.areSame(first, method.invoke(bean)) && Contents.areSame(fields, valuesIn(bean));
+            return Contents.areExactlySame(first, method.invoke(bean))
+                    && Contents.areExactlySame(fields, valuesIn(bean));
         } catch (InvocationTargetException | IllegalAccessException refused) {
             return false;
         }

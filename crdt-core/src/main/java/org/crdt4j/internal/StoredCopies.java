@@ -55,7 +55,7 @@ public final class StoredCopies {
         Pair pair = document == null ? null : PairTable.ALL.ofTwin(value);
         if (pair != null && document != null && stored.getClass() == value.getClass()) {
             Object last = KeptValue.valueOf(pair.lastStoredIn(document.get()));
-            if (last != null && !new Edits(classes).isUnedited(last, stored)) {
+            if (last != null && !Edits.ofTwins(classes).areSame(last, stored)) {
                 noteChanged(pair, KeptValue.of(stored, classes));
             }
         }
@@ -98,7 +98,7 @@ public final class StoredCopies {
             if (pair == null && PairTable.ALL.ofOriginal(value) != null) {
                 return super.replacementOf(value, isGeneral); // an original must not become a twin
             }
-            boolean isUnchanged = known != null && new Edits(classes).isUnedited(known, value);
+            boolean isUnchanged = known != null && Edits.ofTwins(classes).areSame(known, value);
             if (known != null && isUnchanged && !(isGeneral && ContainerCopies.hasGeneralForm(value))) {
                 if (document != null && !isOfForm && pair != null && !pair.isRetired()) {
                     Twins.useWithItsParts(value, document.get(), classes);

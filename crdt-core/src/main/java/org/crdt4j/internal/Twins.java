@@ -70,6 +70,13 @@ public final class Twins {
         return changes.get() + (since == NOT_SHARING ? 0 : CHANGES_OF_SHARED.get() - since);
     }
 
+    /** Raises the version if the transaction of a context fails, since it may have changed twins that no write has seen. */
+    public void outdateOnRollback(Object context) {
+        if (context instanceof Tentative transaction) {
+            transaction.onRollback(this::outdateReads);
+        }
+    }
+
     boolean belongsTo(TwinOwner other) {
         return owner == other;
     }
@@ -102,7 +109,7 @@ public final class Twins {
         Reading(Supplier<Twins> document, Registrations classes) {
             super(classes, Purpose.COPY);
             this.document = document;
-            this.edits = new Edits(classes);
+            this.edits = Edits.ofTwins(classes);
         }
 
         @Override
@@ -113,7 +120,7 @@ public final class Twins {
             Pair pair = PairTable.ALL.ofOriginal(original);
             Object known = pair == null || pair.isRetired() ? null : pair.get();
             if (pair != null && known != null) {
-                if (edits.isUnedited(original, known)) {
+                if (edits.areSame(original, known)) {
                     useWithItsParts(known, document.get(), classes);
                     return known;
                 }

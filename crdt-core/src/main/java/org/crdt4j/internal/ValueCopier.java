@@ -57,6 +57,8 @@ public class ValueCopier {
         COPY,
         /** Those that are modifiable, and beans with transient references, which the copy leaves out. */
         CONTENT,
+        /** Those that are modifiable, and beans that only a custom codec could store. The copy is only looked at. */
+        TRIAL,
         /** None. */
         REPLACE
     }
@@ -81,6 +83,11 @@ public class ValueCopier {
     /** Like {@link #copyOf}, for a copy that is only compared, and must not keep other objects alive. */
     static Object contentOf(Object value, Registrations classes) {
         return new ValueCopier(classes, Purpose.CONTENT).whole(value, false);
+    }
+
+    /** Like {@link #copyOf}, for a copy on which getters are tried. */
+    static Object trialOf(Object value, Registrations classes) {
+        return new ValueCopier(classes, Purpose.TRIAL).whole(value, false);
     }
 
     /** Returns the copy of a key or an element, or the original if a lookup would not find the copy. */
@@ -265,7 +272,7 @@ public class ValueCopier {
             copyPropertiesOfBody(parts, record, copy);
         }
         for (int index = 0; index < values.length && purpose != Purpose.REPLACE; index++) {
-            if (!Contents.areSame(parts.get(index).valueIn(copy), values[index])) {
+            if (!Contents.areExactlySame(parts.get(index).valueIn(copy), values[index])) {
                 return record; // the constructor alters its arguments
             }
         }
@@ -289,20 +296,24 @@ public class ValueCopier {
         if (!dropsReferences && fields.areFinalAndImmutableIn(value)) {
             return value;
         }
-        Object decoded = classes.copyByCustomCodec(value, written -> copy(written, false));
+        Object decoded = purpose == Purpose.TRIAL && fields.areAll()
+                ? null
+                : classes.copyByCustomCodec(value, written -> copy(written, false));
         if (decoded != null) {
             return decoded.getClass() == value.getClass() && (mustCopy(value) || isKeptByCodec(value, decoded))
                     ? withNotesOf(value, decoded)
                     : value;
         }
         Constructor<?> constructor = fields.constructor();
-        if (constructor == null
-                || !fields.areAll()
-                || (fields.replacesItself() && !classes.isRegistered(value.getClass()))) {
+        boolean isPlain = constructor != null && (!fields.replacesItself() || classes.isRegistered(value.getClass()));
+        if (!fields.areAll() || !(isPlain || purpose == Purpose.TRIAL)) {
             return value;
         }
         Object blank = Blanks.of(value.getClass());
-        Object copy = blank != null ? blank : constructor.newInstance();
+        Object copy = blank != null || constructor == null ? blank : constructor.newInstance();
+        if (copy == null) {
+            return value;
+        }
         boolean needsCopy = dropsReferences;
         for (Field field : fields.stored()) {
             Object content = field.get(value);

@@ -122,6 +122,14 @@ public final class KeptReads {
         }
     }
 
+    /** Drops all results if they have twins and the current transaction fails, so that a second attempt reads what is stored. */
+    public void dropOnRollback() {
+        Twins known = twins;
+        if (known != null) {
+            known.outdateOnRollback(owner);
+        }
+    }
+
     /** Returns a test of whether the present results are still free of changed twins, or null if they have no twins. It takes no lock. */
     public @Nullable BooleanSupplier validity() {
         Twins known = twins;

@@ -176,7 +176,7 @@ final class LiveObjects implements ObjectAccess {
     private Object readAndPublish(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
         Function<Document, Object> reader = document -> query.apply(document, mapping);
         if (lock.isInside()) {
-            return read(object.name(), Document.type(), reader);
+            return read(object.name(), Document.type(), document -> query.applyInTransaction(document, mapping));
         } else if (query != RecordQuery.READ && objects.peek(object.name()) == null) {
             return reader.apply(objects.prepare(object.name(), Document.type()).crdt()); // this builds no record
         }

@@ -26,6 +26,13 @@ enum RecordQuery {
         };
     }
 
+    /** Like {@link #apply}, within a transaction, which may change the result in place and then fail. */
+    Object applyInTransaction(Document document, Object mapping) {
+        Object result = apply(document, mapping);
+        NestingInternals.keptReads(document).dropOnRollback();
+        return result;
+    }
+
     /** Returns a test of whether the result that {@link #apply} has just returned is still free of changed twins; null if it has none. */
     @Nullable
     BooleanSupplier validityOf(Document document) {

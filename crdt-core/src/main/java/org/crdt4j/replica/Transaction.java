@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.document.Document;
 import org.crdt4j.replica.identity.MemberIdentities;
 import org.crdt4j.replica.store.Attachments;
 import org.crdt4j.replica.store.ObjectNames;
@@ -72,6 +73,11 @@ public final class Transaction implements ReplicaObjects {
     }
 
     private final class Access implements ObjectAccess {
+
+        @Override
+        public Object readRecord(ReplicatedObject<?, ?, ?> object, RecordQuery query, Object mapping) {
+            return read(object.name(), Document.type(), document -> query.applyInTransaction(document, mapping));
+        }
 
         @Override
         public MemberIdentities members() {

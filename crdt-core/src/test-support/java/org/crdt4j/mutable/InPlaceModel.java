@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Users change arrays and beans of one document in place, at random, and a table says what has to be stored. Each user has a thread and a
  * number in each kind of place. They edit in forms and in updates, look at the values of all users, and repeat failed transactions.
+ * They also save forms whose beans they have built again, and have looked at on either side.
  */
 @SuppressWarnings("ArrayRecordComponent")
 public final class InPlaceModel {
@@ -189,7 +190,7 @@ public final class InPlaceModel {
         void take(int steps) {
             for (int step = 0; step < steps; step++) {
                 Slot slot = anyOf(Slot.values());
-                switch (random.nextInt(users.size() == 1 ? 10 : 7)) {
+                switch (random.nextInt(users.size() == 1 ? 12 : 8)) {
                     case 0, 1 -> editInNewForm(slot);
                     case 2 -> saveAndGoOn();
                     case 3 ->
@@ -200,8 +201,10 @@ public final class InPlaceModel {
                     case 4 -> update(slot);
                     case 5 -> visit();
                     case 6 -> save();
-                    case 7 -> failUpdate(slot);
-                    case 8 -> replace(slot);
+                    case 7 -> saveRebuilt(anyOf(Slot.ENTRY, Slot.LIST, Slot.ITEM));
+                    case 8 -> failUpdate(slot);
+                    case 9 -> replace(slot);
+                    case 10 -> failBeforeWrite(slot);
                     default -> saveAfterAnotherEdit();
                 }
             }
@@ -268,6 +271,75 @@ public final class InPlaceModel {
         /* With several threads, the library could not tell this change from one that another thread makes at the same time. */
         private void failUpdate(Slot slot) {
             fail(document -> document.update(Plant.class, plant -> set(plant, slot, -1)));
+        }
+
+        /* The form is given up, since it would share the changed value and save it. */
+        private void failBeforeWrite(Slot slot) {
+            save();
+            form = null;
+            fail(document -> set(document.read(Plant.class), slot, -1));
+            check(document().read(Plant.class));
+        }
+
+        /* One number is changed by the form, by an update since the form was read, or not at all. The form may then be undone. */
+        private void saveRebuilt(Slot slot) {
+            save();
+            Plant read = document().read(Plant.class);
+            Plant before = lookedAt(random.nextBoolean() ? read : rebuilt(read));
+            Plant after = rebuilt(read);
+            int editor = random.nextInt(3);
+            if (editor == 0) {
+                edit(after, slot);
+            } else if (editor == 1) {
+                document().update(Plant.class, plant -> lookedAt(edit(rebuilt(plant), slot)));
+            }
+            document().write(before, lookedAt(after));
+            if (random.nextBoolean()) {
+                if (editor == 0) {
+                    expected.put(slot, meterIn(before, slot).reading);
+                }
+                document().write(lookedAt(after), lookedAt(random.nextBoolean() ? before : rebuilt(before)));
+            }
+            Plant stored = document().read(Plant.class);
+            assertEquals(
+                    1, stored.queue.stream().filter(meter -> meter.user == id).count(), "seed " + seed);
+            check(stored);
+        }
+
+        /* The beans of the others stay, since their threads may be changing them. */
+        private Plant rebuilt(Plant plant) {
+            Map<Integer, Meter> meters = new HashMap<>(plant.meters);
+            meters.replaceAll((user, meter) -> rebuilt(meter));
+            return new Plant(
+                    plant.visits,
+                    meters,
+                    plant.queue.stream().map(this::rebuilt).toList(),
+                    plant.pumps.stream()
+                            .map(pump -> new Pump(pump.id, rebuilt(pump.meter)))
+                            .toList(),
+                    plant.hall);
+        }
+
+        private Meter rebuilt(Meter meter) {
+            if (meter.user != id) {
+                return meter;
+            }
+            Meter copy = Meter.of(id);
+            copy.reading = meter.reading;
+            return copy;
+        }
+
+        private Plant lookedAt(Plant plant) {
+            for (Slot slot : List.of(Slot.ENTRY, Slot.LIST, Slot.ITEM)) {
+                Meter meter = meterIn(plant, slot);
+                if (random.nextBoolean()) {
+                    assertEquals("meter of " + id, meter.toString());
+                }
+                if (random.nextBoolean()) {
+                    assertEquals(List.of(), meter.getNotes());
+                }
+            }
+            return plant;
         }
 
         /* With several threads, this would undo the edits of the others. */

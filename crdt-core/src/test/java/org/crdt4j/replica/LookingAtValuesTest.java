@@ -2,7 +2,9 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +21,7 @@ import org.crdt4j.document.Document;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeByKey;
+import org.crdt4j.internal.Contents;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -136,6 +139,40 @@ final class LookingAtValuesTest {
         }
     }
 
+    /** Its caches are transient or not, and only a custom codec can create it. */
+    static final class Label {
+        final int number;
+        String text;
+        transient int width;
+
+        Label(int number) {
+            this.number = number;
+        }
+
+        int getWidth() {
+            width = Integer.toString(number).length();
+            return width;
+        }
+
+        @Override
+        public String toString() {
+            if (text == null) {
+                text = "L" + number;
+            }
+            return text;
+        }
+    }
+
+    /** Its getter overwrites a field that holds content. */
+    static final class Inbox {
+        int unread;
+
+        boolean isSeen() {
+            unread = 0;
+            return true;
+        }
+    }
+
     record Wrapped(Customer customer) {
         @Override
         public String toString() {
@@ -146,6 +183,8 @@ final class LookingAtValuesTest {
     record Card(String title, Object value) {}
 
     record Row(@MergeAs(Kind.LIST) List<Object> values) {}
+
+    record Order(@MergeAs(Kind.MOVABLE_LIST) List<Object> values) {}
 
     record Index(@MergeByKey(valuesAs = Kind.REGISTER) Map<String, Object> values) {}
 
@@ -163,6 +202,8 @@ final class LookingAtValuesTest {
             .register(Customer.class, 101)
             .register(Ranking.class, 102)
             .register(Wrapped.class, 103)
+            .register(Label.class, 104, label -> label.number, (Integer number) -> new Label(number))
+            .register(Inbox.class, 105)
             .build();
 
     private static Look atCustomer(String name, Function<Customer, Object> look) {
@@ -249,6 +290,91 @@ final class LookingAtValuesTest {
         loaded.write(form, new Index(Map.of("b", form.values.get("b"))));
 
         assertEquals(Set.of("b"), loaded.read(Index.class).values.keySet());
+    }
+
+    private static Object rebuilt(Look of, String name, boolean isLookedAt) {
+        Object value = of.create.apply(name);
+        if (isLookedAt) {
+            of.look.accept(value);
+        }
+        return value;
+    }
+
+    private static Row row(Look of, boolean isLookedAt, String... names) {
+        return new Row(
+                Stream.of(names).map(name -> rebuilt(of, name, isLookedAt)).toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("looks")
+    void rebuiltValue_keepsTheValueThatWasSavedMeanwhile(Look of) {
+        for (boolean isBefore : List.of(true, false)) {
+            document.write(new Card("", of.create.apply("old")));
+            Card form = document.read(Card.class);
+            if (isBefore) {
+                of.look.accept(form.value);
+            }
+            document.update(Card.class, it -> new Card(it.title, of.create.apply("new")));
+            document.write(form, new Card("titled", rebuilt(of, "old", !isBefore)));
+
+            assertEquals(
+                    "Card[title=titled, value=new]", document.read(Card.class).toString());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("looks")
+    void rebuiltItems_areFoundBetweenOtherEdits(Look of) {
+        for (int looks = 0; looks < 4; looks++) {
+            ReplicatedDocument list = here.document("list" + looks);
+            list.write(row(of, false, "x", "b", "c", "y"));
+            list.write(row(of, looks % 2 == 1, "a", "b", "c", "d", "e"), row(of, looks > 1, "a", "b", "d", "e"));
+
+            assertEquals("[x, b, y]", list.read(Row.class).values.toString(), "looks " + looks);
+        }
+    }
+
+    @Test
+    void replacedItem_isFound_afterTheListHasComparedItsWords() {
+        document.write(new Order(List.of(new Label(1), new Label(2), new Label(3))));
+        Order form = document.read(Order.class);
+        document.update(Order.class, it -> new Order(List.of(it.values.get(0), it.values.get(1), new Label(4))));
+        document.write(form, new Order(List.of(form.values.get(0), new Label(5), form.values.get(2))));
+
+        assertEquals("[L1, L5, L4]", document.read(Order.class).values.toString());
+    }
+
+    @Test
+    void rebuiltSet_keepsARemoval() {
+        document.write(new Group(Set.of(Customer.named("ann"), Customer.named("bob"))));
+        Group form = document.read(Group.class);
+        document.write(new Group(Set.of(Customer.named("bob"))));
+        Customer ann = Customer.named("ann");
+        assertEquals(List.of(), ann.getPhones());
+        document.write(form, new Group(Set.of(ann, Customer.named("cy"))));
+
+        assertEquals("[cy]", document.read(Group.class).members.toString());
+    }
+
+    @Test
+    void comparisonWithoutACodec_ignoresFilledCaches() {
+        Label lookedAt = new Label(10);
+        assertEquals("L10 2", lookedAt + " " + lookedAt.getWidth());
+
+        assertTrue(Contents.areSame(new Label(10), lookedAt));
+        assertTrue(Contents.areSame(Set.of(lookedAt, 1), Set.of(1, new Label(10))));
+        assertFalse(Contents.areSame(lookedAt, new Label(11)));
+    }
+
+    @Test
+    void editOfAFieldThatAGetterOverwrites_isStored() {
+        for (int unread : List.of(5, 3)) {
+            Inbox inbox = new Inbox();
+            inbox.unread = unread;
+            document.write(new Card("", inbox));
+
+            assertEquals(unread, ((Inbox) document.read(Card.class).value).unread);
+        }
     }
 
     @Test
