@@ -133,7 +133,15 @@ public final class Counterparts {
     }
 
     private void addFilledFields(@Nullable Object item, Set<Field> filled) {
-        Pieces.forEach(item, piece -> Getters.addFilledFields(piece, edits.classes, filled), 0);
+        Pieces.forEach(
+                item,
+                piece -> {
+                    InstanceFields fields = Contents.fieldsOfBean(piece);
+                    if (fields != null) {
+                        filled.addAll(Getters.changedAmong(fields.stored(), piece, edits.classes));
+                    }
+                },
+                0);
     }
 
     private boolean areSame(int earlierIndex, int laterIndex) {

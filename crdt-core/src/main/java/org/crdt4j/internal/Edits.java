@@ -124,17 +124,21 @@ public class Edits {
         boolean explain(Field field) {
             Object first = Contents.valueOf(field, one);
             Object second = Contents.valueOf(field, other);
-            if (Getters.mayChange(first, second)) {
+            if (Getters.mayChange(first, second) && (atOne != null || isFilled(field, one))) {
                 atOne = atOne != null ? atOne : lookedAt(one);
                 if (isSameInAny(field, atOne, other)) {
                     return true;
                 }
             }
-            if (!Getters.mayChange(second, first)) {
+            if (!Getters.mayChange(second, first) || (atOther == null && !isFilled(field, other))) {
                 return false;
             }
             atOther = atOther != null ? atOther : lookedAt(other);
             return isSameInAny(field, atOther, one);
+        }
+
+        private boolean isFilled(Field field, Object bean) {
+            return !Getters.changedAmong(List.of(field), bean, classes).isEmpty();
         }
 
         private List<Object> lookedAt(Object bean) {

@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.crdt4j.platform.PerClass;
 import org.crdt4j.platform.Reflection;
@@ -80,19 +79,37 @@ final class Getters {
         return copies;
     }
 
-    /** Adds the fields that the getters of a value change, if it is a bean. */
-    static void addFilledFields(Object value, Registrations classes, Set<Field> filled) {
-        InstanceFields fields = Contents.fieldsOfBean(value);
-        if (fields == null) {
-            return;
-        }
-        for (Object copy : appliedToCopiesOf(value, classes)) {
-            for (Field field : fields.stored()) {
-                if (!Contents.areExactlySame(Contents.valueOf(field, value), Contents.valueOf(field, copy))) {
-                    filled.add(field);
+    /**
+     * Returns those of some fields that any method with the name of a getter changes in a copy of a bean. That is much cheaper than {@link
+     * #appliedToCopiesOf}, and rules out the usual edit. The methods run in two rounds, since a cache may depend on another field.
+     */
+    static List<Field> changedAmong(List<Field> fields, Object bean, Registrations classes) {
+        List<Method> methods = CANDIDATES.get(bean.getClass());
+        Object copy = methods.isEmpty() ? bean : ValueCopier.trialOf(bean, classes);
+        List<Field> changed = new ArrayList<>();
+        for (int call = 0; copy != bean && call < 2 * methods.size() && changed.size() < fields.size(); call++) {
+            tryOn(copy, methods.get(call % methods.size()));
+            for (int index = 0; index < fields.size(); index++) {
+                Field field = fields.get(index);
+                if (!changed.contains(field) && !haveSameContent(field, bean, copy)) {
+                    changed.add(field);
                 }
             }
         }
+        return changed;
+    }
+
+    private static void tryOn(Object copy, Method method) {
+        try {
+            method.invoke(copy);
+        } catch (InvocationTargetException | IllegalAccessException refused) {
+            // a method that fails is no getter
+        }
+    }
+
+    private static boolean haveSameContent(Field field, Object one, Object other) {
+        return InstanceFields.haveSameValue(field, one, other)
+                || Contents.areExactlySame(Contents.valueOf(field, one), Contents.valueOf(field, other));
     }
 
     /* A method such as getAndReset or getNextNumber is an edit. */
