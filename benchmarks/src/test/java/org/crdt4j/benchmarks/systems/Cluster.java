@@ -167,7 +167,12 @@ final class Cluster implements AutoCloseable {
             running.remove(0); // the first node stalls, so that another one acts
         }
         Collections.shuffle(running, random);
-        running.forEach(this::upkeep);
+        for (Node node : running) {
+            upkeep(node);
+            if (killsInNextAction) {
+                exchange(); // otherwise the ledger could not know which timeouts the killed node has got
+            }
+        }
         exchange();
     }
 
