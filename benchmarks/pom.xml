@@ -260,6 +260,16 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../extensions/crdt-jdbc/src/test-support/java</source>
+              </sources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>add-ledgers</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
                 <source>${project.basedir}/../crdt-core/src/test-support/java/org/crdt4j/systems</source>
               </sources>
             </configuration>
