@@ -206,7 +206,7 @@ abstract class LifeCycleContract {
 
     @Test
     void kept_withinTheMemory() {
-        List<Integer> ids = IntStream.range(0, 10_000).boxed().toList();
+        List<Integer> ids = IntStream.range(0, 15_000).boxed().toList(); // about 650 kB in each part
         try (Pod pod = open(new Settings("a", LONG, 2_000_000, replica -> {}))) {
             for (int part = 0; part < PARTS; part++) {
                 pod.part(part).<Integer>set("ids/" + part).addAll(ids);
