@@ -302,7 +302,7 @@ final class AdaptersTest {
                     "%".repeat(300) + " as " + "x".repeat(20_000),
                     opened("/echo/" + "%".repeat(300), "?user=" + "x".repeat(20_000)));
             assertEquals("x".repeat(10_000) + " as ", opened("/echo/" + "x".repeat(10_000)));
-            assertEquals("HTTP/1.1 400 Bad Request", opened("/echo/" + "%".repeat(4_000)));
+            assertEquals("HTTP/1.1 400 Bad Request", opened("/echo/" + "%".repeat(3_000)));
         }
 
         @Test
