@@ -147,7 +147,7 @@ final class ReplicaWiring {
                 automation,
                 role.lateChanges,
                 role.traceWarning,
-                role.hasHost ? Upkeep.NONE : new IdentityWarning(name, state, succession::hasData, succession::running),
+                role.hasHost ? Upkeep.NONE : new IdentityWarning(name, state, succession::mostRunning),
                 mending,
                 role.unattended,
                 journal);

@@ -62,9 +62,9 @@ public final class Succession {
         return () -> members = Collections::emptyMap;
     }
 
-    /* how many members of the node run */
-    int running() {
-        return Collections.frequency(members.get().values(), true);
+    /* A node that is joining may not know the members yet, so any number of them may be running. */
+    int mostRunning() {
+        return hasData() ? Collections.frequency(members.get().values(), true) : Integer.MAX_VALUE;
     }
 
     MemberIdentities members() {

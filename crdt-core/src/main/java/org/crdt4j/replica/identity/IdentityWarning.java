@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.identity;
 
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger;
@@ -19,20 +18,17 @@ public final class IdentityWarning implements Upkeep {
 
     private final String replica;
     private final ReplicaState state;
-    private final BooleanSupplier hasData;
     private final IntSupplier running;
     private boolean hasWarned;
 
     /**
      * Creates the warning for a replica.
      *
-     * @param hasData false while its node is joining, and may not know the members yet
-     * @param running how many members of its cluster run; 0 without a node
+     * @param running how many members of its cluster may be running; 0 without a node
      */
-    public IdentityWarning(String replica, ReplicaState state, BooleanSupplier hasData, IntSupplier running) {
+    public IdentityWarning(String replica, ReplicaState state, IntSupplier running) {
         this.replica = replica;
         this.state = state;
-        this.hasData = hasData;
         this.running = running;
     }
 
@@ -43,7 +39,7 @@ public final class IdentityWarning implements Upkeep {
             return;
         }
         int identities = state.version().size();
-        if (identities < MANY || !hasData.getAsBoolean() || identities - running.getAsInt() < MANY) {
+        if (identities < MANY || identities - running.getAsInt() < MANY) {
             return;
         }
         hasWarned = true;

@@ -4,13 +4,13 @@ package org.crdt4j.replica.listen;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.crdt4j.replica.Subscription;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +24,8 @@ public final class Callbacks {
     private final @Nullable Executor all;
     private final AtomicReference<@Nullable Executor> network = new AtomicReference<>();
 
-    /* one queue for each push sink, so that a slow sink does not block the others; then one for all listeners */
-    private final List<CallbackQueue> queues = new CopyOnWriteArrayList<>();
+    /* one queue for each push sink, so that a slow sink does not block the others; then one for all listeners. Each change replaces the list */
+    private volatile List<CallbackQueue> queues = List.of();
     private volatile @Nullable ListenerQueue ofListeners;
     final AtomicLong merged = new AtomicLong();
     final AtomicLong dropped = new AtomicLong();
@@ -108,18 +108,24 @@ public final class Callbacks {
     CallbackQueue forListeners(ListenerQueue.Merged rest) {
         ListenerQueue callbacks = new ListenerQueue(isDurable, new ForListeners(), rest);
         ofListeners = callbacks;
-        queues.add(callbacks);
+        changeQueues(all -> all.add(callbacks));
         return callbacks;
     }
 
     CallbackQueue forSink() {
         CallbackQueue callbacks = new SinkQueue(isDurable, ticker, spare, () -> network.get() != null);
-        queues.add(0, callbacks);
+        changeQueues(all -> all.add(0, callbacks));
         return callbacks;
     }
 
     void remove(CallbackQueue callbacks) {
-        queues.remove(callbacks);
+        changeQueues(all -> all.remove(callbacks));
+    }
+
+    private synchronized void changeQueues(Consumer<List<CallbackQueue>> edit) {
+        List<CallbackQueue> changed = new ArrayList<>(queues);
+        edit.accept(changed);
+        queues = List.copyOf(changed);
     }
 
     /** Returns the queues that got new calls since the previous call. Callers hold the replica's lock. */

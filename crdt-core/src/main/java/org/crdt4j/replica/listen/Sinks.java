@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.crdt4j.replica.Subscription;
@@ -18,7 +18,9 @@ public final class Sinks<T> {
     private record Sink<T>(Recipient<T> recipient, CallbackQueue callbacks, BooleanSupplier isPaused) {}
 
     private final Callbacks calls;
-    private final List<Sink<T>> sinks = new CopyOnWriteArrayList<>();
+
+    /* Each change replaces this list. A CopyOnWriteArrayList would add 40 bytes to each replica. */
+    private volatile List<Sink<T>> sinks = List.of();
 
     public Sinks(Callbacks calls) {
         this.calls = calls;
@@ -41,12 +43,18 @@ public final class Sinks<T> {
     private Subscription add(List<T> first, Consumer<? super T> code, BooleanSupplier isPaused) {
         Sink<T> added = new Sink<>(new Recipient<>(code, calls.failures), calls.forSink(), isPaused);
         first.forEach(item -> added.callbacks.add(added.recipient.call(item)));
-        sinks.add(added);
+        change(all -> all.add(added));
         return () -> {
             added.recipient.leave();
-            sinks.remove(added);
+            change(all -> all.remove(added));
             calls.remove(added.callbacks);
         };
+    }
+
+    private synchronized void change(Consumer<List<Sink<T>>> edit) {
+        List<Sink<T>> changed = new ArrayList<>(sinks);
+        edit.accept(changed);
+        sinks = List.copyOf(changed);
     }
 
     public boolean isEmpty() {

@@ -13,6 +13,7 @@ import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ValueChecks;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the object that the application means by a name and a type, for a handle or a transaction. Guarded by the replica's lock. */
 public final class ObjectLookup {
@@ -22,7 +23,9 @@ public final class ObjectLookup {
     private final ObjectStore objects;
     private final ValueChecks valueChecks;
     private final UnreadableObjects unreadable;
-    private final Attachments attachments = new Attachments();
+
+    /* null until a handle asks for it */
+    private volatile @Nullable Attachments attachments;
 
     public ObjectLookup(
             ReplicaSettings settings,
@@ -79,7 +82,17 @@ public final class ObjectLookup {
 
     /** Returns what the handles of the objects share. Needs no lock. */
     public Attachments attachments() {
-        return attachments;
+        Attachments known = attachments;
+        return known != null ? known : createAttachments();
+    }
+
+    private synchronized Attachments createAttachments() {
+        Attachments known = attachments;
+        if (known == null) {
+            known = new Attachments();
+            attachments = known;
+        }
+        return known;
     }
 
     /** Returns mutators of the application whose values are checked before they are put into an object. */
