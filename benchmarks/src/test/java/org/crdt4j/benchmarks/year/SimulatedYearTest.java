@@ -32,7 +32,7 @@ import org.openjdk.jol.info.GraphLayout;
 
 /**
  * A year of three replicas with a storage that forget after a week, on virtual time. The test does what their nodes would, and nothing that an
- * operator would. It prints the figures that docs/operate/production.md sums up.
+ * operator would. It prints the figures that it measures.
  */
 @Tag("long")
 final class SimulatedYearTest {
