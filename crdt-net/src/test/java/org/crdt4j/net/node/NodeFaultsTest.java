@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 final class NodeFaultsTest {
     private static final int STORIES = 400;
+    private static final int MAX_BURST = 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @ParameterizedTest
@@ -76,14 +77,24 @@ final class NodeFaultsTest {
                 if (random.nextInt(20) == 0) {
                     node.slow = !node.slow;
                 }
-                written.add("word" + i);
-                node.replica.add("word" + i);
+                write(node);
                 cluster.run(Duration.ofMillis(random.nextInt(random.nextInt(10) == 0 ? 5_000 : 50)));
+            }
+            // A burst fills the queues of a slow link. It comes last, since any later digest would repair what these queues drop.
+            SimulatedNode<FakeReplica> last = nodes.get(random.nextInt(nodes.size()));
+            for (int left = random.nextInt(MAX_BURST); left > 0; left--) {
+                write(last);
             }
             middleman.rate = 0;
             cluster.heal();
             cluster.runUntil(() -> complaint() == null, TIMEOUT);
             return complaint();
+        }
+
+        private void write(SimulatedNode<FakeReplica> node) {
+            String word = "word" + written.size();
+            written.add(word);
+            node.replica.add(word);
         }
 
         private @Nullable String complaint() {
