@@ -16,8 +16,8 @@ import org.junit.Test;
 /** An app after D8 and after R8. A JVM runs the class files that D8 writes, and a translation of the dex file that R8 writes. */
 public class RewrittenClassesTest {
 
-    /* The app has about 1.63 MB. The limit only catches a jump, such as a library that R8 can no longer drop. Raise it as the code grows. */
-    private static final long MAX_DEX_BYTES = 1_850_000;
+    /* The app has about 1.9 MB. The limit only catches a jump, such as a library that R8 can no longer drop. Raise it as the code grows. */
+    private static final long MAX_DEX_BYTES = 2_100_000;
     private static final Path APP_RULES = Path.of("src/test/proguard/app.pro");
     /* R8 replaces a field updater by sun.misc.Unsafe, which Android has. */
     private static final String[] FOR_DEX = {"-Xverify:none", "--add-modules=jdk.unsupported"};
