@@ -167,6 +167,9 @@ final class DocumentsInSpacesTest {
         SocketSession bob = openPlain(editors, "two", heard);
         editors.document("one").update(document -> document.text("notes").insert(0, "x".repeat(4 << 20)));
         small.space("doc/one").confirm(() -> {}).join();
+        // The text counts once it is measured, which another thread may still be doing.
+        // Until then, its bound is 40 times its size.
+        Line.until(() -> small.spaces().stats().memory() < (16 << 20));
         YDocument page = new YDocument();
         page.text("notes").insert(0, "Hello");
 
