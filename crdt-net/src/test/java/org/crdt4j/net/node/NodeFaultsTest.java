@@ -80,7 +80,8 @@ final class NodeFaultsTest {
                 write(node);
                 cluster.run(Duration.ofMillis(random.nextInt(random.nextInt(10) == 0 ? 5_000 : 50)));
             }
-            // A burst fills the queues of a slow link. It comes last, since any later digest would repair what these queues drop.
+            // A burst fills the queues of a slow link.
+            // It comes last, since any later digest would repair what these queues drop.
             SimulatedNode<FakeReplica> last = nodes.get(random.nextInt(nodes.size()));
             for (int left = random.nextInt(MAX_BURST); left > 0; left--) {
                 write(last);
