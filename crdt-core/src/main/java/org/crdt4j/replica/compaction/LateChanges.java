@@ -52,7 +52,7 @@ public final class LateChanges implements Upkeep {
         if (Long.bitCount(count) == 1) {
             LOGGER.log(
                     Level.WARNING,
-                    "{0}: ''{1}'' has received a change from a replica or file that is older than forgetAfter allows. The change is"
+                    "{0}: ''{1}'' has received a change from a replica or file that may be older than forgetAfter allows. The change is"
                             + " kept, but removed data may have returned with it, or text may be misplaced. Check the object, and"
                             + " consider a longer time (late changes so far: {2})",
                     replica,
