@@ -121,6 +121,7 @@ final class ReplicaWiring {
                 lookup,
                 listeners,
                 journal,
+                event -> unconfirmed.existBefore(event + 1),
                 time,
                 builder.expiresObjects ? builder.timesToLive : Map.of(),
                 notesKeptMillis,

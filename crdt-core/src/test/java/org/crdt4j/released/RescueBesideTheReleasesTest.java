@@ -4,13 +4,17 @@ package org.crdt4j.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.InMemoryStorage;
+import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A concurrent change keeps an object, whichever of the replicas are of version 0.3.0. */
+/** A concurrent change keeps an object, whichever of the replicas are of an earlier release. */
 @Tag("slow")
 final class RescueBesideTheReleasesTest {
 
@@ -58,6 +62,43 @@ final class RescueBesideTheReleasesTest {
             send(actAtOnce ? ann : bob, cyd);
             assertEndsWithEverythingOnce(ann, bob, cyd);
         }
+    }
+
+    /** Once a replica has dropped an object of a peer, its notes refer to a version, which no release up to 0.8.0 knows. */
+    @Test
+    void noteThatRefersToAVersion_isUnderstoodByAnOldWriter() {
+        for (ReleasedVersion version : ReleasedVersion.live(ReleasedVersion.V0_3_0)) {
+            AnyShop ann = open(false, 1, START, storageThatHasDroppedAnObject());
+            AnyShop bob = version.start(AnyShop.class, ShopProgram.class);
+            bob.open(2, START, List.of());
+            AnyShop cyd = open(false, 3, START, List.of());
+            race(ann, bob, cyd);
+            send(ann, bob);
+            assertEquals("[eggs, milk] 101", bob.cart(), version.toString());
+            assertEndsWithEverythingOnce(ann, bob, cyd);
+        }
+    }
+
+    private static List<byte[]> storageThatHasDroppedAnObject() {
+        InMemoryStorage storage = new InMemoryStorage();
+        try (Replica shop = Replica.builder("shop 1")
+                        .id(ReplicaId.of(1))
+                        .storage(storage)
+                        .retention(Duration.ZERO)
+                        .time(() -> Instant.ofEpochMilli(START))
+                        .open();
+                Replica guest = Replica.builder("guest")
+                        .id(ReplicaId.of(4))
+                        .time(() -> Instant.ofEpochMilli(START))
+                        .open()) {
+            guest.set("cart/guest").add("rum");
+            guest.set("cart/guest").delete();
+            guest.deltasSince(shop.version()).forEach(shop::receive);
+            shop.digest();
+            assertEquals(1, shop.stats().collected());
+            shop.checkpoint();
+        }
+        return List.of(storage.loadSnapshot().orElseThrow());
     }
 
     @Test

@@ -37,7 +37,11 @@ final class ExpiryLawTest {
     void concurrentChanges_keepEachItemOnce() {
         for (int seed = 0; seed < Scale.of(40); seed++) {
             try {
-                new History(seed).play();
+                History history = new History(seed);
+                if (seed % 2 == 1) {
+                    history.dropAnObject();
+                }
+                history.play();
             } catch (AssertionError | RuntimeException failure) {
                 throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
             }
@@ -104,6 +108,20 @@ final class ExpiryLawTest {
                 replica.close();
                 replica = open();
             }
+        }
+
+        /** After this, the notes of expiries refer to versions, which must hide no concurrent change. */
+        void dropAnObject() {
+            for (Site site : sites) {
+                site.replica.set("cart/earlier").add("tea");
+                site.replica.set("cart/earlier").delete();
+            }
+            for (int hour = 0; hour < 3; hour++) {
+                millis += Duration.ofHours(1).toMillis();
+                talk();
+            }
+            sites.forEach(site -> assertEquals(
+                    REPLICAS, site.replica.state().received().floor().size()));
         }
 
         void play() {

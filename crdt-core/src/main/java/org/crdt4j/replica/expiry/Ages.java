@@ -24,12 +24,14 @@ final class Ages {
     private final String prefix;
     private final long lifetimeMillis;
     private final Updates updates;
+    private final SeenVersions versions;
     private final InternalSet<Mark> marks;
 
-    Ages(String prefix, long lifetimeMillis, ObjectStore objects, Updates updates) {
+    Ages(String prefix, long lifetimeMillis, ObjectStore objects, Updates updates, SeenVersions versions) {
         this.prefix = prefix;
         this.lifetimeMillis = lifetimeMillis;
         this.updates = updates;
+        this.versions = versions;
         marks = new InternalSet<>(objects, OBJECT, this::parse);
     }
 
@@ -59,10 +61,11 @@ final class Ages {
         List<Mark> replaced = marks.elements().stream()
                 .filter(mark -> mark.millis == millis || mark.millis < nowMillis - 2 * lifetimeMillis)
                 .toList();
+        /* If the name of an object was used before, the journal brings the dropped events back into its clock at a restart. */
         VersionVector all = replaced.stream()
                 .filter(mark -> mark.millis == millis)
                 .map(Mark::events)
-                .reduce(events, VersionVector::join);
+                .reduce(events.join(versions.dropped()), VersionVector::join);
         updates.update(marks.entry(AddWinsSet.<String>type()), set -> {
             replaced.forEach(mark -> set.remove(mark.text));
             set.add(millis + " " + all.toText() + " " + prefix);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.VersionVector;
@@ -79,13 +80,18 @@ public final class Expiry implements Upkeep {
     /* the changes since the last round; a round does more than that, so it keeps up however rare rounds are */
     private int changes;
 
-    /** Creates the expiry of a replica. The notes on expired objects stay if their time is {@link Long#MAX_VALUE}. */
+    /**
+     * Creates the expiry of a replica. The notes on expired objects stay if their time is {@link Long#MAX_VALUE}.
+     *
+     * @param isUnconfirmed tests the number of an own event for whether no peer is known to have that event
+     */
     public Expiry(
             ReplicaState state,
             Updates updates,
             ObjectLookup lookup,
             Listeners listeners,
             Journal journal,
+            LongPredicate isUnconfirmed,
             Clock time,
             Map<String, Duration> timesToLive,
             long notesKeptMillis,
@@ -103,11 +109,16 @@ public final class Expiry implements Upkeep {
             lifetimes = List.of();
         } else {
             contact = new Contact(identity, state.received(), state.counters());
-            ExpiryLog log = new ExpiryLog(state.objects(), identity, updates, time, notesKeptMillis);
-            OwnWrites own = new OwnWrites(state, updates);
+            SeenVersions versions = new SeenVersions(state.received());
+            ExpiryLog log = new ExpiryLog(state.objects(), identity, updates, versions, time, notesKeptMillis);
+            OwnWrites own = new OwnWrites(state, updates, isUnconfirmed);
             rescue = new Rescue(state, log, own, new Reviver(identity, own, updates, lookup, listeners, log));
             lifetimes = timesToLive.entrySet().stream()
-                    .map(rule -> new Lifetime(rule.getKey(), rule.getValue(), state.objects(), updates, log, time))
+                    .map(rule -> {
+                        Ages ofPrefix =
+                                new Ages(rule.getKey(), rule.getValue().toMillis(), state.objects(), updates, versions);
+                        return new Lifetime(rule.getKey(), rule.getValue(), state.objects(), ofPrefix, log, time);
+                    })
                     .sorted(Comparator.comparingInt((Lifetime each) -> -each.prefix.length())
                             .thenComparing(each -> each.prefix))
                     .toList();

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.MultiMap;
 import org.crdt4j.replica.expiry.Note.Kind;
+import org.crdt4j.replica.expiry.SeenVersions.Seen;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectContext;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -66,6 +68,7 @@ final class ExpiryLog {
     private final LocalIdentity identity;
     private final Updates updates;
     private final Clock time;
+    private final SeenVersions versions;
 
     /* Long.MAX_VALUE if the notes are never forgotten */
     private final long keptMillis;
@@ -73,10 +76,17 @@ final class ExpiryLog {
     /* the store of each page whose notes were reported */
     private Map<String, DotMap<Object, DotMap<Object, DotSet>>> reported = Collections.emptyMap();
 
-    ExpiryLog(ObjectStore objects, LocalIdentity identity, Updates updates, Clock time, long keptMillis) {
+    ExpiryLog(
+            ObjectStore objects,
+            LocalIdentity identity,
+            Updates updates,
+            SeenVersions versions,
+            Clock time,
+            long keptMillis) {
         this.objects = objects;
         this.identity = identity;
         this.updates = updates;
+        this.versions = versions;
         this.time = time;
         this.keptMillis = keptMillis;
     }
@@ -96,6 +106,7 @@ final class ExpiryLog {
         long step = Math.max(SHORTEST_RELEASED_MILLIS, lifetimeMillis) / PAGES_PER_PERIOD;
         String releasedPage = RELEASED_PAGES + (Math.max(0, time.millis()) / step + PAGES_PER_PERIOD + 1) * step;
         String page = currentPage();
+        Optional<String> seen = storeSeenVersion(page, entries);
         long event = identity.lastEvent() + facts.stream().mapToInt(List::size).sum() + entries.size();
         Entries notes = new Entries();
         for (int index = 0; index < entries.size(); index++) {
@@ -103,12 +114,37 @@ final class ExpiryLog {
             VersionVector deletion = VersionVector.of(identity.id(), ++event);
             VersionVector clock = entry.clock().vector();
             for (String text : facts.get(index)) {
-                notes.add(page, entry.name(), new Note(Kind.EXPIRED, deletion, clock, typeOf(entry), text));
+                String all = seen.map(hash -> Facts.withSeenVersion(text, hash)).orElse(text);
+                notes.add(page, entry.name(), new Note(Kind.EXPIRED, deletion, clock, typeOf(entry), all));
             }
             notes.add(releasedPage, entry.name(), new Note(Kind.DELETED, deletion, clock, 0, ""));
         }
         write(notes);
         entries.forEach(updates::delete);
+    }
+
+    /* Returns the hash of the version that the notes on these objects refer to, and adds that version to the page if it is missing. */
+    private Optional<String> storeSeenVersion(String page, List<ObjectEntry<?, ?, ?>> entries) {
+        List<VersionVector> clocks = entries.stream()
+                .map(entry -> entry.clock().vector())
+                .filter(clock -> versions.hasDroppedBeyond(clock.with(identity.id(), identity.lastEvent())))
+                .toList();
+        Optional<Seen> chosen = clocks.isEmpty() ? Optional.empty() : versions.choose(clocks);
+        ObjectEntry<?, ?, ?> present = objects.get(page);
+        chosen.filter(seen -> present == null || !storeOf(present).containsKey(seen.key()))
+                .ifPresent(seen ->
+                        update(page, map -> map.put(seen.key(), seen.version().toText())));
+        return chosen.map(Seen::hash);
+    }
+
+    /** Returns the events that the authors of notes had received, as far as the notes refer to versions. */
+    VersionVector seenBy(List<Note> notes) {
+        Collection<ObjectEntry<?, ?, ?>> pages = pages(PAGES);
+        return notes.stream()
+                .flatMap(note -> Facts.seenVersions(note.facts()))
+                .distinct()
+                .flatMap(hash -> pages.stream().map(page -> versions.read(storeOf(page), hash)))
+                .reduce(VersionVector.empty(), VersionVector::join);
     }
 
     private List<String> contentOf(ObjectEntry<?, ?, ?> entry) {
@@ -145,11 +181,13 @@ final class ExpiryLog {
 
     /** Writes notes with one event for each page. */
     void write(Entries notes) {
+        notes.forEachPage(this::update);
+    }
+
+    private void update(String page, Consumer<MultiMap<String, String>> mutator) {
         var type = MultiMap.<String, String>type();
-        notes.forEachPage((page, mutator) -> {
-            ObjectEntry<?, ?, ?> present = objects.get(page);
-            updates.update(present == null ? objects.prepare(page, type) : present.as(type), mutator);
-        });
+        ObjectEntry<?, ?, ?> present = objects.get(page);
+        updates.update(present == null ? objects.prepare(page, type) : present.as(type), mutator);
     }
 
     /* A note explains the notes before it, so it must not be in a page that is dropped before theirs. */
@@ -193,6 +231,7 @@ final class ExpiryLog {
             if (is != null) {
                 (was == null ? is.bottom() : was).forEachDifference(is, (text, old, added) -> {
                     if (old == null) {
+                        versions.added(name.toString(), text);
                         Note.parse(text).ifPresent(note -> action.accept(name.toString(), note));
                     }
                 });

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.Inventory.Tally;
 import org.crdt4j.causality.Lineage;
@@ -27,6 +28,7 @@ final class Facts {
     private static final int PER_NOTE = 16;
     private static final int LONGEST_COPY = 1_024;
 
+    private static final String SEEN = "V,";
     private static final Map<Fate, String> LETTERS =
             Map.of(Fate.EXPIRED, "E", Fate.REMOVED, "R", Fate.DROPPED, "D", Fate.CONCURRENT, "O");
 
@@ -99,6 +101,18 @@ final class Facts {
 
     private static String join(Object... parts) {
         return Arrays.stream(parts).map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    /** Adds to a text that its author had reached one of the {@link SeenVersions}. */
+    static String withSeenVersion(String text, String hash) {
+        return (text.isEmpty() ? "" : text + " ") + SEEN + hash;
+    }
+
+    /** Returns the hashes of the versions that a text refers to. */
+    static Stream<String> seenVersions(String text) {
+        return Stream.of(text.split(" ", -1))
+                .filter(fact -> fact.startsWith(SEEN))
+                .map(fact -> fact.substring(SEEN.length()));
     }
 
     static boolean hasCopies(String text) {

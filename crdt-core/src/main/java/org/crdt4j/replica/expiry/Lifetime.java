@@ -19,7 +19,6 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
-import org.crdt4j.replica.write.Updates;
 
 /** Deletes the objects of one prefix that have not changed for their time to live. */
 final class Lifetime {
@@ -51,13 +50,13 @@ final class Lifetime {
 
     private boolean hasWarned;
 
-    Lifetime(String prefix, Duration duration, ObjectStore objects, Updates updates, ExpiryLog log, Clock time) {
+    Lifetime(String prefix, Duration duration, ObjectStore objects, Ages ages, ExpiryLog log, Clock time) {
         this.prefix = prefix;
         this.nanos = duration.toNanos();
         this.objects = objects;
         this.log = log;
         this.time = time;
-        ages = new Ages(prefix, duration.toMillis(), objects, updates);
+        this.ages = ages;
     }
 
     void changed(ObjectEntry<?, ?, ?> entry, long now, boolean isOwn) {

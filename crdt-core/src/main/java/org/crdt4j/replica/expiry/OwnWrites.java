@@ -3,6 +3,7 @@ package org.crdt4j.replica.expiry;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.store.InternalSet;
@@ -24,14 +25,16 @@ final class OwnWrites {
 
     private final ReplicaState state;
     private final Updates updates;
+    private final LongPredicate isUnconfirmed;
     private final InternalSet<Inheritance> inheritances;
 
     /* the inherited events, once the storage has been read */
     private VersionVector inherited = VersionVector.empty();
 
-    OwnWrites(ReplicaState state, Updates updates) {
+    OwnWrites(ReplicaState state, Updates updates, LongPredicate isUnconfirmed) {
         this.state = state;
         this.updates = updates;
+        this.isUnconfirmed = isUnconfirmed;
         inheritances = new InternalSet<>(state.objects(), OBJECT, OwnWrites::parse);
     }
 
@@ -85,6 +88,11 @@ final class OwnWrites {
     /** Returns the last event of an origin that is an own one: 0 for a peer, and {@link Long#MAX_VALUE} for this replica. */
     long lastOf(ReplicaId origin) {
         return origin.id() == state.id().id() ? Long.MAX_VALUE : inherited.get(origin);
+    }
+
+    /** Whether a clock has an event of this replica whose number a restored storage may have used a second time. */
+    boolean isUnconfirmedIn(VersionVector clock) {
+        return isUnconfirmed.test(clock.get(state.id()));
     }
 
     boolean covers(ReplicaId origin, long event) {

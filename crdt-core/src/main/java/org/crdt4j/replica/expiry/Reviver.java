@@ -47,7 +47,7 @@ final class Reviver {
 
     /** Acts on all notes of an object. The entry is null if the replica does not have the object. */
     void act(String name, int type, @Nullable DottedEntry<?, ?, ?> entry, List<Note> notes, Before before) {
-        Verdict verdict = new Verdict(notes, before, identity.id(), own);
+        Verdict verdict = new Verdict(notes, seenByExpiries(notes, before), before, identity.id(), own);
         if (entry != null) {
             revive(entry, verdict, before);
         } else if (verdict.hasNews()) {
@@ -55,6 +55,15 @@ final class Reviver {
             LongFunction<ExpiryLog.Entries> written = event -> log.revival(name, type, report.made(), event, List.of());
             log.write(written.apply(identity.lastEvent() + written.apply(1).size()));
         }
+    }
+
+    /* After an unnoticed restore, the version of a peer has other events under the numbers of unconfirmed ones. The journal does not have
+     * every confirmation, so that doubt does not apply to a deletion that was received before the restart. */
+    private VersionVector seenByExpiries(List<Note> notes, Before before) {
+        return !before.isRecovered() && own.isUnconfirmedIn(before.clock())
+                ? VersionVector.empty()
+                : log.seenBy(
+                        notes.stream().filter(note -> !before.reflects(note)).toList());
     }
 
     private <T extends CausalCrdt<S, C>, S extends DotStore<S>, C> void revive(

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Verdict {
 
     private final List<Note> notes;
+    private final VersionVector seen;
     private final Before before;
     private final ReplicaId self;
     private final OwnWrites own;
@@ -41,10 +42,11 @@ final class Verdict {
     private final CausalContext concurrentCounts;
     private final List<Tally> afterResets;
 
-    /** Takes the notes whose events have arrived. */
-    Verdict(List<Note> notes, Before before, ReplicaId self, OwnWrites own) {
+    /** Takes the notes whose events have arrived, and the events that an expiry is known to have seen beyond their clocks. */
+    Verdict(List<Note> notes, VersionVector seen, Before before, ReplicaId self, OwnWrites own) {
         this.own = own;
         this.notes = notes;
+        this.seen = seen;
         this.before = before;
         this.self = self;
         missed = notes.stream()
@@ -159,7 +161,7 @@ final class Verdict {
         VersionVector expired = notes.stream()
                 .filter(Note::isDeletion)
                 .map(note -> note.clock().join(note.event()))
-                .reduce(VersionVector.empty(), VersionVector::join);
+                .reduce(seen, VersionVector::join);
         return !missed.isEmpty()
                 && before.clock().origins().stream()
                         .anyMatch(origin ->

@@ -16,6 +16,7 @@
  *       release, may be made at several replicas, and spares concurrent writes.
  *   <li>A replica whose change the deletion had not seen copies the expired content. The {@code ExpiryLog} notes what has expired and what was
  *       copied. {@code Rescue} notices new notes, a {@code Verdict} draws the conclusions, and the {@code Reviver} carries them out.
+ *   <li>A deletion has seen a change if the clock in its note covers it, or one of the {@code SeenVersions} that the note refers to.
  *   <li>Of several copies of an element, every replica keeps the same one. It only removes the others, so it may do that any number of times.
  *   <li>Notes are written before or with their event, so a replica whose version covers an object's clock has all notes on the object.
  *   <li>The author of the last write removes it on time. Every other replica waits for a grace of its own, so that few make the same event.
