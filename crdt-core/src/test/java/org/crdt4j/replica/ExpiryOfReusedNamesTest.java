@@ -105,12 +105,16 @@ final class ExpiryOfReusedNamesTest {
 
     @Test
     void earlierWriterThatRestartsAfterTheExpiry_bringsNothingBack() {
-        us.restart();
-        us.replica.onPush(eu.replica::receive);
+        us.replica.counter("sold").increment();
         pass(1, eu, us);
-        reuseTheCart(eu, us);
-        expireInEurope();
-        assertCart();
+        us.restart();
+        us.replica.onPush(push -> {}); // as at a node, whose first contact confirms its later events too
+        Talk.exchange(eu.replica, us.replica);
+        us.replica.set(CART).add("tea");
+        us.replica.set(CART).delete();
+        pass(5, eu, us);
+        us.replica.receive(Talk.push(eu.replica, each -> each.set(CART).add("milk")));
+        expireInEurope().forEach(us.replica::receive);
         us.restart();
         us.replica.expire();
         assertCart();
