@@ -246,6 +246,41 @@ final class TimeToLiveTest {
         }
     }
 
+    /** The US and Asia expire a counter of which they have received different parts. */
+    @Test
+    void expiriesOfDifferentTotals_loseNoCountOfAConcurrentWriter() {
+        for (int seed = 0; seed < Scale.of(40); seed++) {
+            new TimeToLiveTest().expireDifferentTotals(seed);
+        }
+    }
+
+    private void expireDifferentTotals(int seed) {
+        Random random = new Random(seed * 7_919L);
+        Replica asia = builder(3).open();
+        eu.counter("cart/count").increment(1);
+        Talk.among(eu, us, asia);
+        eu.counter("cart/count").increment(10);
+        Talk.among(eu, us);
+        nanos += MONTH.toNanos();
+        eu.counter("cart/count").increment(100);
+        us.expire();
+        asia.expire();
+        long total = 111;
+        List<Replica> all = new ArrayList<>(List.of(eu, us, asia));
+        for (int meeting = 0; meeting < 4; meeting++) {
+            Collections.shuffle(all, random);
+            if (random.nextBoolean()) {
+                all.get(random.nextInt(all.size())).counter("cart/count").increment(1_000);
+                total += 1_000;
+            }
+            Talk.exchange(all.get(0), all.get(1));
+        }
+        Talk.among(eu, us, asia);
+        for (Replica replica : all) {
+            assertEquals(total, replica.counter("cart/count").value(), "seed " + seed);
+        }
+    }
+
     @Test
     void writerThatMissedChanges_keepsWhatItHadAndWasNotRemoved_afterYears() {
         eu.<String>set("cart/ann").addAll(List.of("tea", "rum"));

@@ -35,6 +35,9 @@ final class Verdict {
     private final Lineage known = new Lineage();
     private final Lineage past = new Lineage();
 
+    /* the last dots of the tallies that the earlier state had already lost to an expiry */
+    private final CausalContext expiredBefore;
+
     private final Inventory content;
 
     /* what the earlier state shows and no note has reported yet */
@@ -59,13 +62,16 @@ final class Verdict {
                 facts.read(note.facts(), past);
             }
         }
+        expiredBefore = lastDotsOf(
+                known.tallies().stream().filter(this::endsInPastExpiry).toList());
         content = before.store() == null ? new Inventory() : Inventory.of(before.store());
         removed = findRemoved();
         List<Tally> continued = isConcurrent() ? continuedTallies() : List.of();
         concurrentCounts = concurrentCountsIn(continued).minus(known.dots(Fate.CONCURRENT));
         afterResets = continued.stream()
                 .filter(tally -> !isOwn(tally) && !known.afterResets().contains(tally))
-                .filter(tally -> known.talliesOf(tally.birth()).stream().anyMatch(tally::follows))
+                .filter(tally -> known.talliesOf(tally.birth()).stream()
+                        .anyMatch(expired -> tally.follows(expired) && !expiredBefore.covers(expired.last())))
                 .toList();
         report(known);
     }
@@ -78,7 +84,6 @@ final class Verdict {
 
     /* returns the earlier tallies that go beyond a tally of a missed expiry */
     private List<Tally> continuedTallies() {
-        CausalContext expiredBefore = lastDotsOf(past.tallies());
         return content.tallies().stream()
                 .filter(tally -> known.talliesOf(tally.birth()).stream()
                         .anyMatch(expired -> expired.to() < tally.to() && !expiredBefore.covers(expired.last())))
@@ -105,7 +110,8 @@ final class Verdict {
                 .join(CausalContext.of(clocksOf(Kind.DELETED, missed)))
                 .join(known.dots(Fate.DROPPED))
                 .join(dotsOf(known.sources().keySet().stream()));
-        CausalContext explained = expiredIn(past)
+        CausalContext explained = past.dots(Fate.EXPIRED)
+                .join(expiredBefore)
                 .join(CausalContext.of(clocksOf(
                         Kind.DELETED, notes.stream().filter(before::reflects).toList())))
                 .join(past.dots(Fate.DROPPED))
@@ -121,6 +127,12 @@ final class Verdict {
                 .minus(counted)
                 .minus(explained)
                 .minus(known.dots(Fate.REMOVED));
+    }
+
+    /* A replica that had received fewer increments expires a shorter tally of the same entry. */
+    private boolean endsInPastExpiry(Tally tally) {
+        return past.talliesOf(tally.birth()).stream()
+                .anyMatch(expired -> expired.from() < tally.to() && tally.to() <= expired.to());
     }
 
     /* An increment of another replica carries the reset of its entry, also that of an expiry which has not arrived yet. See
@@ -205,7 +217,7 @@ final class Verdict {
                 known,
                 new Revival.Unlisted(unlisted, rewritten),
                 self,
-                new Revival.Occasion(predecessors(clock), lastDotsOf(past.tallies()), restores));
+                new Revival.Occasion(predecessors(clock), expiredBefore, restores));
         report(revival.made());
         return revival;
     }
