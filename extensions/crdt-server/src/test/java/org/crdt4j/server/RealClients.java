@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** The providers from npm in a Node.js process; see {@code clients.js}. They are installed once for each clean build. */
@@ -34,10 +36,22 @@ final class RealClients implements AutoCloseable {
         results = node.inputReader(StandardCharsets.UTF_8);
     }
 
-    private static void install() throws IOException, InterruptedException {
+    /* The tests run in several processes, and each installation begins by deleting the packages. */
+    private static synchronized void install() throws IOException, InterruptedException {
         Files.createDirectories(PLACE);
+        try (FileChannel guard =
+                FileChannel.open(PLACE.resolve("installing"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            guard.lock(); // closing the channel releases it
+            installIfOutdated();
+        }
+    }
+
+    private static void installIfOutdated() throws IOException, InterruptedException {
         for (String file : List.of("package.json", "package-lock.json", "clients.js")) {
-            Files.copy(SOURCES.resolve(file), PLACE.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+            Path copy = PLACE.resolve(file);
+            if (!Files.exists(copy) || Files.mismatch(SOURCES.resolve(file), copy) >= 0) {
+                Files.copy(SOURCES.resolve(file), copy, StandardCopyOption.REPLACE_EXISTING);
+            }
         }
         Path lock = PLACE.resolve("package-lock.json");
         Path installed = PLACE.resolve("installed.json");
