@@ -62,8 +62,7 @@ final class Verdict {
                 facts.read(note.facts(), past);
             }
         }
-        expiredBefore = lastDotsOf(
-                known.tallies().stream().filter(this::endsInPastExpiry).toList());
+        expiredBefore = findExpiredBefore();
         content = before.store() == null ? new Inventory() : Inventory.of(before.store());
         removed = findRemoved();
         List<Tally> continued = isConcurrent() ? continuedTallies() : List.of();
@@ -127,6 +126,13 @@ final class Verdict {
                 .minus(counted)
                 .minus(explained)
                 .minus(known.dots(Fate.REMOVED));
+    }
+
+    private CausalContext findExpiredBefore() {
+        CausalContext listed = lastDotsOf(past.tallies());
+        return listed.join(lastDotsOf(known.tallies().stream()
+                .filter(tally -> !listed.covers(tally.last()) && endsInPastExpiry(tally))
+                .toList()));
     }
 
     /* A replica that had received fewer increments expires a shorter tally of the same entry. */
