@@ -1,75 +1,96 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.Tagged;
 import org.crdt4j.op.OpReplica;
 
 /** Keeps an operation-based object in sync with other consumers over a queue. One thread calls all methods. */
 final class QueueConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
 
-    /** This consumer's connection to a topic. After a restart it gets the messages again that it has not acknowledged. */
+    /** This consumer's connection to the topic of one object. It may lose, repeat and reorder messages. */
     interface Topic {
         void subscribe();
 
         void send(byte[] message);
 
         List<byte[]> poll();
-
-        void acknowledge();
     }
 
-    /** A table with one row for each consumer, which holds its latest snapshot. */
-    interface Snapshots {
-        Optional<byte[]> readOwn();
+    /** A table that has the latest snapshot of each consumer, and the messages that it has made since. Each call is one transaction. */
+    interface Table {
+        /** Inserts a snapshot, unless this consumer has one. */
+        void register(byte[] snapshot);
 
-        void storeOwn(byte[] snapshot);
+        /** Inserts a row for each message. */
+        void append(List<byte[]> messages);
 
-        /** Reads all rows in one query. */
-        List<byte[]> readAll();
+        /** Replaces the snapshot of this consumer, and deletes its messages. */
+        void replaceOwnRows(byte[] snapshot);
+
+        /** Reads the rows of all consumers in one query. */
+        Rows readAll();
     }
+
+    /** The content of the table. The messages are in the order of their insertion, so that none has to wait for another. */
+    record Rows(List<byte[]> snapshots, List<byte[]> messages) {}
 
     private final Topic topic;
-    private final Snapshots snapshots;
+    private final Table table;
     private final OpType<T, O, S> type;
     private final OpReplica<T, O> replica;
+    private final List<Tagged<O>> unsaved = new ArrayList<>();
 
-    QueueConsumer(OpType<T, O, S> type, Topic topic, Snapshots snapshots) {
+    QueueConsumer(OpType<T, O, S> type, Topic topic, Table table) {
         this.type = type;
         this.topic = topic;
-        this.snapshots = snapshots;
-        this.replica =
-                snapshots.readOwn().map(saved -> OpReplica.restore(type, saved)).orElseGet(() -> new OpReplica<>(type));
+        this.table = table;
+        this.replica = new OpReplica<>(type);
     }
 
     // snippet: operations-consumer
     void start() {
-        topic.subscribe(); // first, so that no operation falls between snapshots and messages
-        snapshots.storeOwn(replica.snapshot()); // the compaction of others now waits for this consumer
-        repairAndCompact();
+        topic.subscribe(); // first, so that no operation falls between the table and the topic
+        table.register(replica.snapshot()); // unless this consumer has a snapshot already
+        repairAndSave();
     }
 
     void change(Function<T, O> operation) {
-        byte[] message = replica.encode(replica.update(operation));
-        snapshots.storeOwn(replica.snapshot()); // save, then send
-        topic.send(message);
+        unsaved.addAll(replica.takeUnsent()); // operations whose observer has thrown
+        unsaved.add(replica.update(operation));
+        List<byte[]> messages = unsaved.stream().map(replica::encode).toList();
+        table.append(messages); // save, then send
+        unsaved.clear();
+        messages.forEach(topic::send);
     }
 
     void consume() {
-        topic.poll().forEach(replica::receiveEncoded);
-        snapshots.storeOwn(replica.snapshot()); // save, then acknowledge
-        topic.acknowledge();
+        topic.poll().forEach(replica::receiveEncoded); // their authors have saved them
     }
 
-    void repairAndCompact() { // also call this regularly, such as once a minute
+    void repairAndSave() { // also call this regularly, such as once a minute
+        receive(table.readAll()); // brings operations whose messages were lost or never sent
+        table.replaceOwnRows(replica.snapshot());
+    }
+
+    private void receive(Rows rows) {
+        rows.snapshots().forEach(replica::join);
+        rows.messages().forEach(replica::receiveEncoded);
+    }
+    // end
+
+    // snippet: operations-compact
+    void dropTombstones() { // only if no write has a time of its own
+        Rows rows = table.readAll();
+        receive(rows);
         VersionVector storedByAll = replica.delivered();
-        for (byte[] snapshot : snapshots.readAll()) {
-            replica.join(snapshot); // brings operations whose messages were lost or never sent
+        for (byte[] snapshot : rows.snapshots()) {
             storedByAll = storedByAll.meet(OpReplica.restore(type, snapshot).delivered());
         }
         replica.object().compact(storedByAll);

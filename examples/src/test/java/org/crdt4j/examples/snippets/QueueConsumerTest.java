@@ -2,19 +2,22 @@
 package org.crdt4j.examples.snippets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.OpRemoveWinsSet;
@@ -32,61 +35,121 @@ final class QueueConsumerTest {
     private final List<byte[]> made = new ArrayList<>();
     private final List<byte[]> sent = new ArrayList<>();
     private final Map<Integer, byte[]> table = new TreeMap<>();
+    private final List<Map.Entry<Integer, byte[]>> appended = new ArrayList<>();
+    private long writtenBytes;
+    private boolean dropsTombstones = true;
+    private boolean isDown;
     private boolean mayCrash;
 
     @SuppressWarnings("serial")
     private static final class Crash extends RuntimeException {}
 
-    private final class Connection implements QueueConsumer.Topic, QueueConsumer.Snapshots {
+    private final class Connection implements QueueConsumer.Topic, QueueConsumer.Table {
         private final int id = table.size();
-        private int acknowledged = -1;
+        private int polled;
 
         private void crashSometimes() {
-            if (mayCrash && random.nextInt(15) == 0) {
+            if (isDown || (mayCrash && random.nextInt(15) == 0)) {
                 throw new Crash();
             }
         }
 
         @Override
         public void subscribe() {
-            acknowledged = acknowledged < 0 ? sent.size() : acknowledged;
+            polled = sent.size();
         }
 
         @Override
         public void send(byte[] message) {
-            made.add(message);
             crashSometimes();
             sent.add(message);
         }
 
         @Override
         public List<byte[]> poll() {
-            List<byte[]> batch = new ArrayList<>(sent.subList(acknowledged, sent.size()));
+            List<byte[]> batch = new ArrayList<>(sent.subList(Math.max(0, polled - 3), sent.size()));
+            polled = sent.size();
+            crashSometimes();
             Collections.shuffle(batch, random);
             return batch;
         }
 
         @Override
-        public void acknowledge() {
+        public void register(byte[] snapshot) {
+            table.putIfAbsent(id, snapshot);
+        }
+
+        @Override
+        public void append(List<byte[]> messages) {
             crashSometimes();
-            acknowledged = sent.size();
+            made.addAll(messages);
+            for (byte[] message : messages) {
+                appended.add(Map.entry(id, message));
+                writtenBytes += message.length;
+            }
         }
 
         @Override
-        public Optional<byte[]> readOwn() {
-            return Optional.ofNullable(table.get(id));
-        }
-
-        @Override
-        public void storeOwn(byte[] snapshot) {
+        public void replaceOwnRows(byte[] snapshot) {
             crashSometimes();
             table.put(id, snapshot);
+            appended.removeIf(row -> row.getKey() == id);
+            writtenBytes += snapshot.length;
         }
 
         @Override
-        public List<byte[]> readAll() {
-            return List.copyOf(table.values());
+        public QueueConsumer.Rows readAll() {
+            return new QueueConsumer.Rows(
+                    List.copyOf(table.values()),
+                    appended.stream().map(Map.Entry::getValue).toList());
         }
+    }
+
+    @Test
+    void changeOfALargeSet_writesOnlyItsOperation() {
+        var writer = start(OpAddWinsSet.<Integer>type(), new Connection());
+        var reader = start(OpAddWinsSet.<Integer>type(), new Connection());
+        mayCrash = false;
+        IntStream.range(0, 1_000).forEach(element -> writer.change(set -> set.add(element)));
+        writer.repairAndSave();
+        assertEquals(List.of(), appended);
+        writtenBytes = 0;
+
+        writer.change(set -> set.add(-1));
+        reader.consume();
+
+        assertTrue(writtenBytes < 100, writtenBytes + " bytes");
+        assertEquals(1_001, reader.object().size());
+        assertEquals(
+                1_001,
+                start(OpAddWinsSet.<Integer>type(), new Connection()).object().size());
+    }
+
+    @Test
+    void lateEvents_areOrderedByTheirTimes() {
+        dropsTombstones = false;
+        play(OpLastWriterWinsMap.<Integer, Integer>type(), (map, step) -> {
+            Instant time = Instant.ofEpochSecond(1_000L + step - random.nextInt(100));
+            return random.nextBoolean() ? map.put(step / 5, step, time) : map.remove(step / 5, time);
+        });
+    }
+
+    @Test
+    void changesThatHaveThrown_areSavedWithTheNextOne() {
+        Connection connection = new Connection();
+        var consumer = start(OpPnCounter.type(), connection);
+        mayCrash = false;
+        isDown = true;
+        assertThrows(Crash.class, () -> consumer.change(counter -> counter.increment(1)));
+        isDown = false;
+        consumer.object().observe(change -> {
+            throw new Crash();
+        });
+        assertThrows(Crash.class, () -> consumer.change(counter -> counter.increment(10)));
+        consumer.object().observe(null);
+        consumer.change(counter -> counter.increment(100));
+
+        assertEquals(111, start(OpPnCounter.type(), connection).object().value());
     }
 
     @Test
@@ -140,7 +203,7 @@ final class QueueConsumerTest {
             int number = step;
             try {
                 switch (random.nextInt(6)) {
-                    case 0 -> consumers.get(at).repairAndCompact();
+                    case 0 -> maintain(consumers.get(at));
                     case 1, 2 -> consumers.get(at).consume();
                     default -> consumers.get(at).change(object -> change.apply(object, number));
                 }
@@ -152,11 +215,18 @@ final class QueueConsumerTest {
         OpReplica<T, O> expected = new OpReplica<>(type);
         made.forEach(expected::receiveEncoded);
         for (QueueConsumer<T, O, S> consumer : consumers) {
-            consumer.repairAndCompact();
+            maintain(consumer);
             consumer.consume();
             assertEquals(expected.object().value(), consumer.object().value(), "seed " + SEED);
         }
         return expected;
+    }
+
+    private void maintain(QueueConsumer<?, ?, ?> consumer) {
+        if (dropsTombstones) {
+            consumer.dropTombstones();
+        }
+        consumer.repairAndSave();
     }
 
     private <T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> QueueConsumer<T, O, S> start(
