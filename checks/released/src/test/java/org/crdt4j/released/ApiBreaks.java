@@ -8,11 +8,16 @@ import japicmp.model.JApiBehavior;
 import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Opcodes;
 
 /** What breaks a program between two versions of an API, each as a line such as {@code METHOD_REMOVED org.crdt4j.set.Shelf.add(int)}. */
 final class ApiBreaks {
@@ -25,6 +30,38 @@ final class ApiBreaks {
         List<JApiClass> classes = new JarArchiveComparator(options)
                 .compare(new JApiCmpArchive(released, "released", "1"), new JApiCmpArchive(today, "today", "2"));
         return classes.stream().flatMap(ApiBreaks::of).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns what keeps an exhaustive {@code switch} over a released sealed type from compiling: a new case, or the end of the seal. */
+    static Set<String> ofSealedTypes(byte[] released, byte[] today) throws IOException {
+        Map<String, ClassReader> todaysTypes = PromisedApi.read(today);
+        Set<String> breaks = new TreeSet<>();
+        PromisedApi.read(released).forEach((name, type) -> {
+            Set<String> promised = cases(type);
+            // The permitted subclasses of an enum are the bodies of its constants.
+            boolean isEnum = (type.getAccess() & Opcodes.ACC_ENUM) != 0;
+            if (!promised.isEmpty() && !isEnum && todaysTypes.containsKey(name)) {
+                Set<String> cases = cases(todaysTypes.get(name));
+                if (cases.isEmpty()) {
+                    breaks.add("SEAL_REMOVED " + name.replace('/', '.'));
+                }
+                cases.removeAll(promised);
+                cases.forEach(added -> breaks.add("CASE_ADDED " + (name + " permits " + added).replace('/', '.')));
+            }
+        });
+        return breaks;
+    }
+
+    private static Set<String> cases(ClassReader type) {
+        Set<String> cases = new TreeSet<>();
+        ClassVisitor collector = new ClassVisitor(Opcodes.ASM9) {
+            @Override
+            public void visitPermittedSubclass(String subclass) {
+                cases.add(subclass);
+            }
+        };
+        type.accept(collector, ClassReader.SKIP_CODE);
+        return cases;
     }
 
     private static Stream<String> of(JApiClass type) {

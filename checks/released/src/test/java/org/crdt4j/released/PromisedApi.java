@@ -41,7 +41,7 @@ final class PromisedApi {
         return ApiJar.zip(classes);
     }
 
-    private static Map<String, ClassReader> read(byte[] api) throws IOException {
+    static Map<String, ClassReader> read(byte[] api) throws IOException {
         Map<String, ClassReader> types = new TreeMap<>();
         try (ZipInputStream jar = new ZipInputStream(new ByteArrayInputStream(api))) {
             while (jar.getNextEntry() != null) {

@@ -56,6 +56,28 @@ final class ReleasedApiTest {
         }
     }
 
+    /** Releases up to 0.9.0 have added cases, which are promised now. */
+    @ParameterizedTest
+    @MethodSource("modules")
+    void releasedSealedTypes_haveNoNewCase(PublishedModule module) throws Exception {
+        for (ReleasedVersion release : ReleasedVersion.since(ReleasedVersion.V0_9_0)) {
+            Path released = API.resolve(release + "/" + module.name() + ".jar");
+            if (Files.exists(released)) {
+                Set<String> breaks = ApiBreaks.ofSealedTypes(Files.readAllBytes(released), module.api());
+                breaks.removeAll(allowedBreaks());
+                assertEquals(Set.of(), breaks, "an exhaustive switch that was written for " + release + " breaks");
+            }
+        }
+    }
+
+    @Test
+    void newCaseOfASealedType_isFound() throws IOException {
+        Set<String> breaks = ApiBreaks.ofSealedTypes(
+                Files.readAllBytes(API.resolve("0.8.0/crdt-core.jar")),
+                Files.readAllBytes(API.resolve("0.9.0/crdt-core.jar")));
+        assertEquals(Set.of("CASE_ADDED org.crdt4j.tree.TreeOperation permits org.crdt4j.tree.OrderedMove"), breaks);
+    }
+
     @ParameterizedTest
     @MethodSource("modules")
     void todaysApi_isRecorded(PublishedModule module) throws Exception {
