@@ -16,7 +16,7 @@ import org.junit.Test;
 /** An app after D8 and after R8. A JVM runs the class files that D8 writes, and a translation of the dex file that R8 writes. */
 public class RewrittenClassesTest {
 
-    /* The app has about 1.9 MB. The limit only catches a jump, such as a library that R8 can no longer drop. Raise it as the code grows. */
+    /* The app has about 1.9 MB. Do not raise the limit: if the app exceeds it, find out what R8 keeps, or remove code. */
     private static final long MAX_DEX_BYTES = 2_100_000;
     private static final Path APP_RULES = Path.of("src/test/proguard/app.pro");
     /* R8 replaces a field updater by sun.misc.Unsafe, which Android has. */
