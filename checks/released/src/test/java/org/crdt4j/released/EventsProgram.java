@@ -159,7 +159,7 @@ final class EventsProgram {
         there.edit("overtaken", "Corrected", at(108));
     }
 
-    private static void exchange(Replica one, Replica other) {
+    static void exchange(Replica one, Replica other) {
         one.deltasSince(other.version()).forEach(other::receive);
         other.deltasSince(one.version()).forEach(one::receive);
     }

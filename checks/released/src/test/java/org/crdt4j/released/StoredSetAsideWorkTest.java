@@ -33,7 +33,9 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
             ReleasedVersion.V0_7_0,
             Instant.parse("2021-01-01T00:00:00Z"),
             ReleasedVersion.V0_8_0,
-            Instant.parse("2021-01-01T00:00:00Z"));
+            Instant.parse("2021-01-01T00:00:00Z"),
+            ReleasedVersion.V0_9_0,
+            Instant.parse("2021-01-02T00:00:00Z"));
 
     @Test
     void refusedWork_isReadable_andIsNotSentToAServerWithoutTheRule() throws Exception {
