@@ -86,7 +86,7 @@ final class CommandHelp {
                     feed            posts in several groups, by time and in causal order
                     payments        confirmations of payments by several services
                     ride            positions of vehicles at three dispatch centres
-                    services        a whole service for rides, payments, a feed and a stock, on two nodes and one page; takes the options
+                    services        a whole service with a checkout, rides and a feed, on two nodes and one page; takes the options
                                     of editor. The four above are replays; copy this one, from the package org.crdt4j.examples.service
                     editor          one text in several browser windows; takes --port PORT and --serve, and no --out
                     offline         shopping lists on two devices and a server, on one page; takes the options of editor

@@ -7,20 +7,20 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.examples.service.Outbox;
+import org.crdt4j.examples.service.Letter;
 import org.crdt4j.examples.service.Shop;
 
 /** All that the page shows: both nodes, the link and the last letters. A reader can wait for its next change. Thread-safe. */
 final class Board {
 
-    private static final int LETTERS_OF_A_KIND = 8;
+    private static final int LETTERS_OF_A_KIND = 12;
 
     /* A write is the only way to notice that a browser has gone. */
     private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final InstantSource clock;
     private final List<NodeView> nodes = new ArrayList<>();
-    private final Deque<Outbox.Letter> letters = new ArrayDeque<>();
+    private final Deque<Letter> letters = new ArrayDeque<>();
     private boolean isLinked = true;
     private long version;
 
@@ -29,7 +29,7 @@ final class Board {
      *
      * @param letters the newest first
      */
-    record View(long version, long millis, boolean linked, List<NodeView.Rows> nodes, List<Outbox.Letter> letters) {}
+    record View(long version, long millis, boolean linked, List<NodeView.Rows> nodes, List<Letter> letters) {}
 
     Board(InstantSource clock) {
         this.clock = clock;
@@ -47,10 +47,10 @@ final class Board {
         changed();
     }
 
-    synchronized void show(Outbox.Letter letter) {
+    synchronized void show(Letter letter) {
         letters.addFirst(letter);
         letters.stream()
-                .filter(other -> other.kind().equals(letter.kind()))
+                .filter(other -> other.kind() == letter.kind())
                 .skip(LETTERS_OF_A_KIND)
                 .findFirst()
                 .ifPresent(letters::remove);

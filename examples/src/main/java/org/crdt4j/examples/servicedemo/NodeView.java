@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import org.crdt4j.events.Cases;
 import org.crdt4j.events.Feed;
 import org.crdt4j.events.LatestValues;
-import org.crdt4j.events.Stock;
 import org.crdt4j.events.ViewChange;
 import org.crdt4j.examples.service.Place;
 import org.crdt4j.examples.service.Shop;
@@ -20,13 +19,11 @@ import org.crdt4j.examples.service.Shop;
 /** What the page shows of one node. It has all of that from the listeners, and never reads the node. Thread-safe. */
 final class NodeView {
 
-    private static final int PAYMENTS = 5;
     private static final int POSTS = 5;
-    private static final int ORDERS = 6;
+    private static final int ORDERS = 10;
 
     private final String name;
     private final Map<String, Bus> buses = new TreeMap<>();
-    private final NavigableMap<Key, Payment> payments = newestFirst();
     private final NavigableMap<Key, Post> posts = newestFirst();
     private final NavigableMap<Key, Order> orders = newestFirst();
     private final Map<String, Long> available = new TreeMap<>();
@@ -35,9 +32,6 @@ final class NodeView {
 
     record Bus(String id, double latitude, double longitude, long millis) {}
 
-    record Payment(
-            String id, int cents, Cases.Status status, Set<String> missing, Set<String> rejectedBy, long millis) {}
-
     /**
      * A post.
      *
@@ -45,20 +39,10 @@ final class NodeView {
      */
     record Post(String id, String parent, String text, long millis, boolean late) {}
 
-    /**
-     * An order.
-     *
-     * @param displaced whether this node has shown it as served before it was oversold
-     */
-    record Order(String id, String article, int units, boolean served, boolean cancelled, boolean displaced) {}
+    record Order(
+            String id, Map<String, Integer> lines, Cases.Status status, Set<String> missing, Set<String> rejectedBy) {}
 
-    record Rows(
-            String name,
-            List<Bus> buses,
-            List<Payment> payments,
-            List<Post> posts,
-            List<Order> orders,
-            Map<String, Long> available) {}
+    record Rows(String name, List<Bus> buses, List<Post> posts, List<Order> orders, Map<String, Long> available) {}
 
     /**
      * Listens to a shop that has no events yet, until its replica is closed.
@@ -68,10 +52,9 @@ final class NodeView {
     NodeView(String name, Shop shop, Runnable changed) {
         this.name = name;
         shop.rides().onChange(andThen(this::showBus, changed));
-        shop.payments().onChange(andThen(this::showPayment, changed));
         shop.feed().onChange(andThen(this::showPost, changed));
-        shop.stock().onChange(andThen(this::showOrder, changed));
-        shop.stock().onAvailable((article, units) -> {
+        shop.checkout().orders().onChange(andThen(this::showOrder, changed));
+        shop.checkout().stock().onAvailable((article, units) -> {
             showAvailable(article, units);
             changed.run();
         });
@@ -90,15 +73,6 @@ final class NodeView {
         });
     }
 
-    private synchronized void showPayment(ViewChange<Cases.Case<Integer>> change) {
-        change.before().ifPresent(old -> payments.remove(new Key(old.time(), old.id())));
-        change.after().ifPresent(now -> {
-            long millis = now.time().toEpochMilli();
-            Payment row = new Payment(now.id(), now.value(), now.status(), now.missing(), now.rejectedBy(), millis);
-            put(payments, new Key(now.time(), now.id()), row, PAYMENTS);
-        });
-    }
-
     private synchronized void showPost(ViewChange<Feed.Post<String>> change) {
         change.before().ifPresent(old -> posts.remove(new Key(old.time(), old.id())));
         change.after().ifPresent(now -> {
@@ -110,13 +84,10 @@ final class NodeView {
         });
     }
 
-    private synchronized void showOrder(ViewChange<Stock.Order> change) {
-        Order old = change.before()
-                .map(order -> orders.remove(new Key(order.time(), order.id())))
-                .orElse(null);
+    private synchronized void showOrder(ViewChange<Cases.Case<Map<String, Integer>>> change) {
+        change.before().ifPresent(old -> orders.remove(new Key(old.time(), old.id())));
         change.after().ifPresent(now -> {
-            boolean isDisplaced = !now.isServed() && old != null && (old.served() || old.displaced());
-            Order row = new Order(now.id(), now.article(), now.units(), now.isServed(), now.isCancelled(), isDisplaced);
+            Order row = new Order(now.id(), new TreeMap<>(now.value()), now.status(), now.missing(), now.rejectedBy());
             put(orders, new Key(now.time(), now.id()), row, ORDERS);
         });
     }
@@ -129,7 +100,6 @@ final class NodeView {
         return new Rows(
                 name,
                 List.copyOf(buses.values()),
-                List.copyOf(payments.values()),
                 List.copyOf(posts.values()),
                 List.copyOf(orders.values()),
                 new TreeMap<>(available));

@@ -11,7 +11,7 @@ import org.crdt4j.examples.console.Options;
 import org.crdt4j.examples.console.Termination;
 import org.crdt4j.examples.shell.NodeOptions;
 
-/** Runs {@code crdt demo services}: rides, payments, a feed and a stock on two nodes, side by side on one page. */
+/** Runs {@code crdt demo services}: a checkout, rides and a feed on two nodes, side by side on one page. */
 public final class ServicesCommand {
 
     /** The seed of the traffic, so that each visitor sees the same events. */
@@ -43,7 +43,7 @@ public final class ServicesCommand {
                     ServicesPage page = new ServicesPage(nodes, port);
                     Player player = new Player()) {
                 player.start(nodes, traffic);
-                out.println("Rides, payments, a feed and a stock on two nodes. Open this page in a browser:");
+                out.println("A checkout, rides and a feed on two nodes. Open this page in a browser:");
                 out.println("  " + page.url());
                 out.println("The code to copy is in examples/src/main/java/org/crdt4j/examples/service.");
                 NodeOptions.awaitEnd(options, end, in, out, err);

@@ -12,8 +12,8 @@ import java.util.SplittableRandom;
 import org.crdt4j.examples.service.Event;
 
 /**
- * Plays the recordings at a pace that a visitor can follow, and begins them again at their ends. It generates the payments, the deliveries
- * and the cancellations. Some events arrive late or twice. The same seed gives the same events. Not thread-safe.
+ * Plays the recordings at a pace that a visitor can follow, and begins them again at their ends. It generates the payments, the deliveries,
+ * the cancellations and the orders of teapots. Some events arrive late or twice. The same seed gives the same events. Not thread-safe.
  */
 final class Traffic {
 
@@ -22,8 +22,8 @@ final class Traffic {
 
     private static final int POSITION_EVERY = 2;
     private static final int POST_EVERY = 3;
-    private static final int ORDER_EVERY = 3;
-    private static final int PAYMENT_EVERY = 5;
+    private static final int ORDER_EVERY = 4;
+    private static final int TEAPOT_EVERY = 8;
     private static final int ORDERS_PER_DELIVERY = 4;
 
     /* The last bus reports only in these first seconds of each minute. */
@@ -33,6 +33,7 @@ final class Traffic {
     private final SplittableRandom random;
     private final Map<Long, List<Arrival>> underWay = new HashMap<>();
     private long second;
+    private long orders;
 
     /**
      * An event that reaches a queue.
@@ -49,13 +50,13 @@ final class Traffic {
     /** Plays the next second, and returns what arrives in it. */
     List<Arrival> next(Instant now) {
         reportPositions(now);
-        if (second % PAYMENT_EVERY == 0) {
-            pay(second / PAYMENT_EVERY, now);
+        if (second % TEAPOT_EVERY < 2) {
+            orderTeapot(now);
         }
         if (second % POST_EVERY == 0) {
             post(second / POST_EVERY, now);
         }
-        if (second % ORDER_EVERY == 0) {
+        if (second % ORDER_EVERY == 2) {
             order(second / ORDER_EVERY, now);
         }
         return Objects.requireNonNullElse(underWay.remove(second++), List.of());
@@ -74,20 +75,22 @@ final class Traffic {
         }
     }
 
-    /* The bank answers at the other node, so a payment needs the link. */
-    private void pay(long number, Instant now) {
-        String id = "pay-" + (number + 1);
-        int node = (int) (number % 2);
-        send(node, 0, new Event.Payment(id, random.nextInt(500, 20_000), now), 0.1);
-        send(node, 2, new Event.Answer(id, "fraud", random.nextDouble() >= 0.2, now.plusSeconds(2)), 0.1);
-        if (random.nextDouble() >= 0.15) {
-            int after = random.nextInt(1, 7);
-            send(
-                    1 - node,
-                    after,
-                    new Event.Answer(id, "bank", random.nextDouble() >= 0.1, now.plusSeconds(after)),
-                    0.1);
+    /* Each teapot has a buyer at either node, and the nodes take turns in being first. So a cut link sells it twice. */
+    private void orderTeapot(Instant now) {
+        long number = second / TEAPOT_EVERY;
+        if (second % TEAPOT_EVERY == 0) {
+            deliver(new Event.Delivery("teapot", "delivery-" + number, 1, now));
         }
+        int node = (int) ((number + second) % 2);
+        String id = "order-" + ++orders;
+        send(node, 0, new Event.Order(id, Map.of("teapot", 1), now), 0);
+        send(node, 0, new Event.Approval(id, now), 0.1);
+        send(node, 1, new Event.Charge(id, "charge-" + orders, now.plusSeconds(1)), 0.1);
+    }
+
+    private void deliver(Event.Delivery delivery) {
+        arrive(0, 0, delivery);
+        arrive(1, 0, delivery);
     }
 
     private void post(long number, Instant now) {
@@ -108,15 +111,28 @@ final class Traffic {
             for (int next = 0; next < ORDERS_PER_DELIVERY; next++) {
                 demand += at(sales, line + next);
             }
-            Event delivery = new Event.Delivery(article, "delivery-" + line, demand * 3 / 4, now);
-            arrive(0, 0, delivery);
-            arrive(1, 0, delivery);
+            deliver(new Event.Delivery(article, "delivery-" + line, demand * 3 / 4, now));
         }
-        String id = "order-" + (number + 1);
+        Map<String, Integer> lines = new HashMap<>(Map.of(article, at(sales, line)));
+        if (number % 3 == 2) {
+            lines.put(at(Recordings.ARTICLES, number + 1), 1);
+        }
+        String id = "order-" + ++orders;
         int node = (int) ((number + line) % 2);
-        send(node, 0, new Event.Order(article, id, at(sales, line), now), 0.2);
-        if (random.nextDouble() < 0.1) {
-            arrive(1 - node, 1, new Event.Cancellation(article, id, now.plusSeconds(1)));
+        send(node, 0, new Event.Order(id, lines, now), 0.2);
+        pay(id, node, now);
+    }
+
+    /* Some customers never pay. The bank answers some at the other node, and these orders need the link. */
+    private void pay(String id, int node, Instant now) {
+        Instant checked = now.plusSeconds(1);
+        String reason = at(List.of("fraud", "declined", "customer"), random.nextInt(3));
+        boolean ends = random.nextDouble() < 0.2;
+        send(node, 1, ends ? new Event.Cancellation(id, reason, checked) : new Event.Approval(id, checked), 0.1);
+        if (random.nextDouble() >= 0.15) {
+            int after = random.nextInt(1, 7);
+            Event charge = new Event.Charge(id, "charge-" + orders, now.plusSeconds(after));
+            send(random.nextDouble() < 0.3 ? 1 - node : node, after, charge, 0.1);
         }
     }
 

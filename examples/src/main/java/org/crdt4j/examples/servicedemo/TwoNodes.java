@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.crdt4j.events.Lateness;
+import org.crdt4j.examples.service.Checkout;
+import org.crdt4j.examples.service.Database;
 import org.crdt4j.examples.service.Event;
-import org.crdt4j.examples.service.Outbox;
 import org.crdt4j.examples.service.Service;
 import org.crdt4j.examples.service.Settings;
+import org.crdt4j.examples.service.SqlOutbox;
 import org.crdt4j.net.node.Links;
 
 /** The service on two nodes in a temporary directory, each with a queue, and their common outbox. Thread-safe. */
@@ -27,10 +29,12 @@ final class TwoNodes implements AutoCloseable {
 
     /** Seconds in the place of hours, so that a visitor sees the end of each wait. */
     static final Settings.Times TIMES = new Settings.Times(
-            new Lateness(Duration.ofSeconds(10), Duration.ofSeconds(1)),
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(8),
-            Duration.ofDays(1),
+            new Checkout.Times(
+                    new Lateness(Duration.ofSeconds(6), Duration.ofSeconds(1)),
+                    Duration.ofSeconds(8),
+                    Duration.ofSeconds(3),
+                    Duration.ofDays(1)),
+            Duration.ofSeconds(40),
             Duration.ofSeconds(1));
 
     private static final int MAX_POST_LENGTH = 100;
@@ -38,7 +42,8 @@ final class TwoNodes implements AutoCloseable {
     private final InstantSource clock;
     private final Board board;
     private final Path directory;
-    private final Outbox outbox;
+    private final Database database;
+    private final SqlOutbox outbox;
     private final List<MemoryQueue> queues = List.of(new MemoryQueue(), new MemoryQueue());
     private final List<Service> services = new ArrayList<>();
     private final AtomicLong ownPosts = new AtomicLong();
@@ -47,18 +52,20 @@ final class TwoNodes implements AutoCloseable {
         this.clock = clock;
         board = new Board(clock);
         directory = Files.createTempDirectory("crdt-services");
+        database = new Database("jdbc:sqlite:" + directory.resolve("outbox.db"));
+        outbox = new SqlOutbox(database, clock);
         try {
-            outbox = new Outbox(directory.resolve("outbox.db"));
             for (int node = 0; node < NAMES.size(); node++) {
                 String name = NAMES.get(node);
                 List<String> seeds = services.stream()
                         .map(other -> other.node().address().toString())
                         .toList();
-                Settings settings = new Settings(name, NAMES, directory.resolve(name), 0, seeds, TIMES);
+                Settings settings =
+                        new Settings(name, NAMES, directory.resolve(name), Settings.Network.local(0, seeds), 0, TIMES);
                 services.add(new Service(settings, queues.get(node), outbox, clock));
                 board.follow(name, services.get(node).shop());
             }
-        } catch (SQLException | RuntimeException failure) {
+        } catch (RuntimeException failure) {
             close();
             throw new IOException("the nodes cannot start: " + failure.getMessage(), failure);
         }
@@ -79,7 +86,7 @@ final class TwoNodes implements AutoCloseable {
 
     /** Does the work of a mailer, whose letters go to the page. */
     void sendLetters() throws SQLException {
-        outbox.send(board::show);
+        outbox.send((shop, letter) -> board.show(letter));
     }
 
     /** Puts a visitor's post into the queue of a node. */
@@ -109,6 +116,11 @@ final class TwoNodes implements AutoCloseable {
     public synchronized void close() throws IOException {
         services.forEach(service -> service.node().links().healAll()); // a node that stops looks for a peer
         services.forEach(Service::close);
+        try {
+            database.close();
+        } catch (SQLException failure) {
+            throw new IOException("the outbox cannot be closed", failure);
+        }
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

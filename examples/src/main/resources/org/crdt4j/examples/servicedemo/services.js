@@ -45,39 +45,36 @@ function bus({ id, latitude, longitude, millis }) {
   return row(`bus ${id}`, span(`track ${tone}`, dot), place, state(tone, `${age} s old`));
 }
 
-function payment({ id, cents, status, missing, rejectedBy, millis }) {
-  const states = {
-    PENDING: () => state('waiting', `waits for ${missing.length > 1 ? 'both' : missing[0]}, ${seconds(millis)} s`),
-    CONFIRMED: () => state('good', 'paid'),
-    REJECTED: () => state('bad', `rejected: ${rejectedBy.join(', ')}`),
-  };
-  return row(id, span('what', `$${(cents / 100).toFixed(2)}`), states[status]());
-}
-
 function post({ id, parent, text, millis, late }) {
   const time = element('time', '', new Date(millis).toLocaleTimeString([], { hourCycle: 'h23' }));
   const what = span('what', text, ...parent ? [span('faint', ` re ${parent}`)] : []);
   return row(id, what, ...late ? [state('late', 'came late')] : [], time);
 }
 
-function orderState({ id, article, served, cancelled, displaced }) {
-  const hasLetter = end => view.letters.some(({ key }) => key === `stock/${article}/${id}/${end}`);
-  if (cancelled) {
-    return state('faint', 'cancelled');
+const unitsOf = lines => Object.entries(lines).map(([article, units]) => `${units}\u00a0×\u00a0${article}`).join(', ');
+
+function orderState({ id, status, missing, rejectedBy }) {
+  const has = wanted => view.letters.some(({ kind, order }) => kind === wanted && order === id);
+  if (has('PARCEL')) {
+    return has('CORRECTION') ? state('bad', 'shipped, oversold') : state('good', 'shipped');
   }
-  if (served) {
-    return hasLetter('served') ? state('good', 'shipped') : state('waiting', 'served for now');
+  if (status === 'REJECTED') {
+    const reasons = rejectedBy.map(reason => reason === 'customer' ? 'cancelled' : reason);
+    return state('bad', [...reasons, ...has('REFUND') ? ['refunded'] : []].join(', '));
   }
-  return state('bad', hasLetter('oversold') ? 'oversold, apology sent' : displaced ? 'was served, now oversold' : 'oversold for now');
+  if (missing.includes('bank') || missing.includes('fraud')) {
+    return state('waiting', missing.includes('bank') ? 'waits for the bank' : 'waits for the fraud check');
+  }
+  return state('waiting', status === 'CONFIRMED' ? 'ready to ship' : 'paid');
 }
 
 function order(item) {
-  return row(item.id, span('what', `${item.units} × ${item.article}`), orderState(item));
+  return row(item.id, span('what', unitsOf(item.lines)), orderState(item));
 }
 
-function showLetters(id, ...kinds) {
-  const letters = view.letters.filter(({ kind }) => kinds.includes(kind)).slice(0, LETTERS);
-  draw(document.getElementById(id), letters.map(({ text }) => element('li', '', text)));
+function showLetters(id, wanted, describe) {
+  const letters = view.letters.filter(({ kind }) => kind === wanted).slice(0, LETTERS);
+  draw(document.getElementById(id), letters.map(letter => element('li', '', `${letter.order}: ${describe(letter)}`)));
 }
 
 function show() {
@@ -92,15 +89,13 @@ function show() {
   for (const node of view.nodes) {
     const part = (section, selector) => document.querySelector(`#${section} .${node.name} ${selector}`);
     draw(part('rides', 'ul'), node.buses.map(bus));
-    draw(part('payments', 'ul'), node.payments.map(payment));
     draw(part('feed', 'ul'), node.posts.map(post));
-    draw(part('stock', 'ul'), node.orders.map(order));
-    const units = Object.entries(node.available).map(([article, left]) => `${left} × ${article}`);
-    draw(part('stock', '.available'), [span('faint', 'In stock: '), span('', units.join(' and ') || 'nothing')]);
+    draw(part('checkout', 'ul'), node.orders.map(order));
+    draw(part('checkout', '.available'), [span('faint', 'In stock: '), span('', unitsOf(node.available) || 'nothing')]);
   }
-  showLetters('results', 'receipt', 'rejection', 'refund');
-  showLetters('shipments', 'shipment');
-  showLetters('apologies', 'apology');
+  showLetters('parcels', 'PARCEL', ({ lines }) => unitsOf(lines));
+  showLetters('refunds', 'REFUND', ({ charge, reason }) => `${charge} (${reason})`);
+  showLetters('corrections', 'CORRECTION', ({ lines }) => `${unitsOf(lines)} may be missing`);
 }
 
 function showStopped() {

@@ -3,10 +3,11 @@ package org.crdt4j.examples.servicedemo;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class Central {
     /** Each letter as its kind and its key. */
     final Set<String> letters = new TreeSet<>();
 
-    final Map<String, String> payments = new TreeMap<>();
+    final Map<String, String> orders = new TreeMap<>();
     final Map<String, Long> available = new TreeMap<>();
 
     /** The oldest first. */
@@ -34,13 +35,13 @@ final class Central {
         events = new ArrayList<>(new HashSet<>(arrived));
         events.sort(Comparator.comparing(Event::time).thenComparing(Central::rank));
         posts = all(Event.Post.class);
-        all(Event.Payment.class).forEach(payment -> decide(payment.id()));
         keepStock();
+        all(Event.Charge.class).forEach(this::account);
     }
 
     /* The traffic has no two orders or posts with one time. */
     private static int rank(Event event) {
-        return event instanceof Event.Delivery ? 0 : event instanceof Event.Cancellation ? 1 : 2;
+        return event instanceof Event.Delivery ? 0 : 1;
     }
 
     private <T> List<T> all(Class<T> kind) {
@@ -57,45 +58,57 @@ final class Central {
         return places;
     }
 
-    private void decide(String id) {
-        Map<String, Boolean> answers = new HashMap<>();
-        all(Event.Answer.class).stream()
-                .filter(answer -> answer.payment().equals(id))
-                .forEach(answer -> answers.put(answer.service(), answer.isConfirmed()));
-        boolean isCharged = answers.getOrDefault("bank", false);
-        if (isCharged && answers.getOrDefault("fraud", false)) {
-            payments.put(id, "CONFIRMED []");
-            letters.add("receipt payments/" + id + "/confirmed");
-            return;
-        }
-        answers.values().removeIf(isConfirmed -> isConfirmed);
-        payments.put(id, "REJECTED " + (answers.isEmpty() ? "[timeout]" : new TreeSet<>(answers.keySet())));
-        letters.add("rejection payments/" + id + "/rejected");
-        if (isCharged) {
-            letters.add("refund payments/" + id + "/refund/bank");
-        }
-    }
-
     private void keepStock() {
-        Set<String> cancelled = new HashSet<>();
-        all(Event.Cancellation.class).forEach(cancellation -> cancelled.add(cancellation.order()));
-        Map<String, Long> taken = new HashMap<>();
+        Duration timeout = Fixtures.TIMES.checkout().timeout();
+        Deque<Event.Order> unpaid = new ArrayDeque<>();
         for (Event event : events) {
+            while (!unpaid.isEmpty() && !unpaid.getFirst().time().plus(timeout).isAfter(event.time())) {
+                book(unpaid.removeFirst(), 1);
+            }
             if (event instanceof Event.Delivery delivery) {
                 available.merge(delivery.article(), (long) delivery.units(), Long::sum);
-            } else if (event instanceof Event.Cancellation cancellation) {
-                available.merge(cancellation.article(), taken.getOrDefault(cancellation.order(), 0L), Long::sum);
             } else if (event instanceof Event.Order order) {
-                boolean isServed = available.getOrDefault(order.article(), 0L) >= order.units();
-                if (isServed) {
-                    taken.put(order.id(), (long) order.units());
-                    available.merge(order.article(), (long) -order.units(), Long::sum);
+                String status = decide(order);
+                orders.put(order.id(), status);
+                letters.add((status.equals("[]") ? "PARCEL" : "CANCELLATION") + " order/" + order.id());
+                if (status.equals("[]") || status.equals("[timeout]")) {
+                    book(order, -1);
                 }
-                String key = "stock/" + order.article() + "/" + order.id();
-                if (!cancelled.contains(order.id())) {
-                    letters.add(isServed ? "shipment " + key + "/served" : "apology " + key + "/oversold");
+                if (status.equals("[timeout]")) {
+                    unpaid.add(order);
                 }
             }
+        }
+        unpaid.forEach(order -> book(order, 1));
+    }
+
+    /** Returns the reasons for which an order is not shipped. */
+    private String decide(Event.Order order) {
+        for (Event.Cancellation cancellation : all(Event.Cancellation.class)) {
+            if (cancellation.order().equals(order.id())) {
+                return "[" + cancellation.reason() + "]";
+            }
+        }
+        if (order.lines().entrySet().stream()
+                .anyMatch(line -> available.getOrDefault(line.getKey(), 0L) < line.getValue())) {
+            return "[sold out]";
+        }
+        boolean isPaid = all(Event.Charge.class).stream()
+                        .map(Event.Charge::order)
+                        .anyMatch(order.id()::equals)
+                && all(Event.Approval.class).stream().map(Event.Approval::order).anyMatch(order.id()::equals);
+        return isPaid ? "[]" : "[timeout]";
+    }
+
+    private void book(Event.Order order, long sign) {
+        order.lines().forEach((article, units) -> available.merge(article, sign * units, Long::sum));
+    }
+
+    private void account(Event.Charge charge) {
+        letters.add("RECEIPT receipt/" + charge.order());
+        if (!letters.contains("PARCEL order/" + charge.order())) {
+            letters.add("CANCELLATION order/" + charge.order());
+            letters.add("REFUND money/" + charge.order() + "/" + charge.id());
         }
     }
 }

@@ -10,20 +10,23 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.crdt4j.examples.service.Database;
 import org.crdt4j.examples.service.Event;
-import org.crdt4j.examples.service.Outbox;
 import org.crdt4j.examples.service.Place;
 import org.crdt4j.examples.service.Service;
 import org.crdt4j.examples.service.Settings;
 import org.crdt4j.examples.service.Shop;
+import org.crdt4j.examples.service.SqlOutbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,18 +49,21 @@ final class CentralResultsTest {
     private final List<Event> arrived = new ArrayList<>();
     private final List<Set<String>> shownBuses = List.of(ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet());
     private Traffic traffic;
-    private Outbox outbox;
+    private Database database;
+    private SqlOutbox outbox;
 
     @AfterEach
-    void stopAll() {
+    void stopAll() throws SQLException {
         running.values().forEach(Service::close);
+        database.close();
     }
 
     @Test
     void resultsAreTheCentralOnes_acrossACutLinkAndRestarts() throws Exception {
         System.out.println("seed " + SEED);
         traffic = new Traffic(Fixtures.recordings(), SEED);
-        outbox = new Outbox(directory.resolve("outbox.db"));
+        database = new Database("jdbc:sqlite:" + directory.resolve("outbox.db"));
+        outbox = new SqlOutbox(database, clock);
         start(0);
         start(1);
         running.forEach((node, service) -> service.shop()
@@ -79,7 +85,7 @@ final class CentralResultsTest {
         for (int node = 0; node < 2; node++) {
             assertTrue(service(node).node().awaitPeers(1, PATIENCE));
             Objects.requireNonNull(running.remove(node)).close();
-            play((int) TIMES.lateness().late().toSeconds() - Traffic.LONGEST_DELAY - 1); // its queue fills
+            play(20); // its queue fills for longer than the lateness and the timeout
             start(node);
             play(25);
         }
@@ -97,28 +103,34 @@ final class CentralResultsTest {
                 List.copyOf(central.letters),
                 () -> {
                     clock.advance(1); // ends all waits
-                    outbox.send(letter -> letters.add(letter.kind() + " " + letter.key()));
+                    outbox.send((shop, letter) -> letters.add(letter.kind() + " " + letter.key()));
                     return letters.stream().sorted().toList();
                 },
                 "letters");
         for (Service service : running.values()) {
             Shop shop = service.shop();
-            awaitEqual(0, () -> shop.payments().dueActions() + shop.stock().dueActions(), "due actions");
+            awaitEqual(
+                    Optional.empty(),
+                    () -> {
+                        clock.advance(1);
+                        return shop.checkout().nextUpkeep();
+                    },
+                    "work that is left");
             awaitEqual(central.posts, () -> posts(shop), "posts");
             central.available.forEach(
-                    (article, units) -> assertEquals(units, shop.stock().available(article), article));
-            for (Map.Entry<String, String> payment : central.payments.entrySet()) {
-                awaitEqual(payment.getValue(), () -> status(shop, payment.getKey()), payment.getKey());
+                    (article, units) -> assertEquals(units, shop.checkout().available(article), article));
+            for (Map.Entry<String, String> order : central.orders.entrySet()) {
+                awaitEqual(order.getValue(), () -> status(shop, order.getKey()), order.getKey());
             }
         }
         stopAll();
-        outbox.send(letter -> letters.add(letter.kind() + " " + letter.key()));
+        outbox.send((shop, letter) -> letters.add(letter.kind() + " " + letter.key()));
         assertEquals(central.letters.size(), letters.size(), "no letter follows");
         queues.forEach(queue -> assertEquals(List.of(), queue.deadLetters()));
         assertEquals(
-                Set.of("receipt", "rejection", "refund", "shipment", "apology"),
+                Set.of("RECEIPT", "CANCELLATION", "REFUND", "PARCEL"),
                 letters.stream().map(letter -> letter.split(" ", 2)[0]).collect(Collectors.toSet()));
-        assertTrue(central.payments.containsValue("REJECTED [timeout]"));
+        assertTrue(central.orders.containsValue("[timeout]"));
         assertTrue(central.posts.stream().anyMatch(post -> post.parent().isPresent()));
     }
 
@@ -135,7 +147,8 @@ final class CentralResultsTest {
         List<String> seeds = running.values().stream()
                 .map(other -> other.node().address().toString())
                 .toList();
-        Settings settings = new Settings(name, TwoNodes.NAMES, directory.resolve(name), 0, seeds, TIMES);
+        Settings settings =
+                new Settings(name, TwoNodes.NAMES, directory.resolve(name), Settings.Network.local(0, seeds), 0, TIMES);
         running.put(node, new Service(settings, queues.get(node), outbox, clock));
         assertTrue(service(node).node().awaitPeers(seeds.size(), PATIENCE));
         awaitEmpty(queues.get(node));
@@ -171,9 +184,10 @@ final class CentralResultsTest {
     }
 
     private static String status(Shop shop, String id) {
-        return shop.payments()
+        return shop.checkout()
+                .orders()
                 .get(id)
-                .map(payment -> payment.status() + " " + payment.rejectedBy())
+                .map(order -> order.rejectedBy().toString())
                 .orElse("unknown");
     }
 }

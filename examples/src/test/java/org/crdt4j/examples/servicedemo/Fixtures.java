@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.crdt4j.examples.input.InputException;
+import org.crdt4j.examples.service.Checkout;
 import org.crdt4j.examples.service.Settings;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +23,14 @@ final class Fixtures {
 
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** The times of the demo, with a frequent upkeep. */
+    /** The times of the demo, with a frequent upkeep and an hour for an absent node. */
     static final Settings.Times TIMES = new Settings.Times(
-            TwoNodes.TIMES.lateness(),
+            new Checkout.Times(
+                    TwoNodes.TIMES.checkout().lateness(),
+                    TwoNodes.TIMES.checkout().timeout(),
+                    Duration.ofHours(1),
+                    TwoNodes.TIMES.checkout().keep()),
             TwoNodes.TIMES.silence(),
-            TwoNodes.TIMES.timeout(),
-            TwoNodes.TIMES.keep(),
             Duration.ofMillis(20));
 
     private static @Nullable Recordings recordings;

@@ -5,7 +5,6 @@ import static org.crdt4j.examples.servicedemo.Fixtures.awaitEmpty;
 import static org.crdt4j.examples.servicedemo.Fixtures.awaitEqual;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -15,20 +14,26 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.crdt4j.examples.service.Database;
 import org.crdt4j.examples.service.Event;
 import org.crdt4j.examples.service.Inbox;
-import org.crdt4j.examples.service.Outbox;
+import org.crdt4j.examples.service.Letter;
 import org.crdt4j.examples.service.Service;
 import org.crdt4j.examples.service.Settings;
+import org.crdt4j.examples.service.SqlOutbox;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The consumer, the outbox and the stop of a single node. */
+/** The consumer, the timer and the stop of real nodes. */
 @Tag("slow")
 @Timeout(300)
 final class ServiceTest {
@@ -39,31 +44,46 @@ final class ServiceTest {
     private final Fixtures.SteppedClock clock = new Fixtures.SteppedClock();
     private final Instant now = clock.instant();
     private final MemoryQueue queue = new MemoryQueue();
-    private Outbox outbox;
+    private final List<Letter> letters = new ArrayList<>();
+    private Database database;
+    private SqlOutbox outbox;
 
     @BeforeEach
-    void openOutbox() throws SQLException {
-        outbox = new Outbox(directory.resolve("outbox.db"));
+    void openOutbox() {
+        database = new Database("jdbc:sqlite:" + directory.resolve("outbox.db"));
+        outbox = new SqlOutbox(database, clock);
+    }
+
+    @AfterEach
+    void closeOutbox() throws SQLException {
+        database.close();
     }
 
     @Test
     void refusedAndInvalidEvents_becomeDeadLetters_andTheConsumerGoesOn() throws Exception {
         List<Event> bad = List.of(
-                new Event.Delivery("tea", "old", 1, now.minusSeconds(11)),
+                new Event.Delivery("tea", "old", 1, now.minus(Duration.ofDays(2))),
                 new Event.Delivery("tea", "early", 2, now.plusSeconds(2)),
-                new Event.Order("tea", "empty", 0, now));
+                new Event.Order("empty", Map.of("tea", 1, "water", 0), now),
+                new Event.Order(null, Map.of("tea", 1), now),
+                new Event.Position("bus", null, now),
+                new Event.Post("huge", Optional.empty(), "x".repeat(2 << 20), now));
         bad.forEach(queue::add);
         queue.add(new Event.Delivery("tea", "good", 4, now));
         try (Service service = start(queue)) {
             awaitEmpty(queue);
-            assertEquals(4, service.shop().stock().available("tea"));
+            assertEquals(4, service.shop().checkout().available("tea"));
+            assertEquals(List.of(), service.shop().feed().newest(1));
         }
         assertEquals(
-                List.of(
-                        new MemoryQueue.DeadLetter(bad.get(0), "TOO_LATE"),
-                        new MemoryQueue.DeadLetter(bad.get(1), "TOO_FAR_AHEAD"),
-                        new MemoryQueue.DeadLetter(bad.get(2), "units must be positive: 0")),
-                queue.deadLetters());
+                bad,
+                queue.deadLetters().stream().map(MemoryQueue.DeadLetter::event).toList());
+        assertEquals(
+                List.of("TOO_LATE", "TOO_FAR_AHEAD", "units must be positive: 0", "id is missing", "place is missing"),
+                queue.deadLetters().stream()
+                        .map(MemoryQueue.DeadLetter::reason)
+                        .limit(5)
+                        .toList());
     }
 
     @Test
@@ -77,7 +97,7 @@ final class ServiceTest {
         }))) {
             awaitEmpty(queue);
             assertEquals(2, attempts.get());
-            assertEquals(4, service.shop().stock().available("tea"));
+            assertEquals(4, service.shop().checkout().available("tea"));
         }
     }
 
@@ -100,49 +120,98 @@ final class ServiceTest {
 
         assertTrue(queue.awaitEmpty(Duration.ZERO));
         try (Service second = start(queue)) {
-            assertEquals(4, second.shop().stock().available("tea"));
+            assertEquals(4, second.shop().checkout().available("tea"));
         }
     }
 
     @Test
-    void aBankThatConfirmsAfterTheTimeout_isRefunded() throws Exception {
-        List<String> texts = new ArrayList<>();
-        queue.add(new Event.Payment("p'); --", 4990, now));
+    void aCardThatIsDeclinedAndThenCharged_isRefunded() throws Exception {
+        queue.add(new Event.Delivery("tea", "d", 1, now));
+        order("o");
+        queue.add(new Event.Cancellation("o", "bank", now));
         try (Service service = start(queue)) {
-            awaitEmpty(queue);
-            clock.advance(3_600);
-            awaitEqual(List.of("p'); -- ($49.90) is rejected: timeout."), () -> sendTo(texts), "letters");
-            queue.add(new Event.Answer("p'); --", "bank", true, now));
-            awaitEqual(2, () -> sendTo(texts).size(), "letters");
-            assertEquals("p'); -- ($49.90) is refunded.", texts.get(1));
-            assertEquals(0, service.shop().payments().refused().tooLate());
+            awaitEqual(1L, () -> count(Letter.Kind.CANCELLATION), "cancellations");
+            queue.add(new Event.Charge("o", "c", now));
+            awaitEqual(1L, () -> count(Letter.Kind.REFUND), "refunds");
+            assertEquals(1, service.shop().checkout().available("tea"));
         }
     }
 
     @Test
-    void theOutbox_sendsAKeyOnce_andKeepsALetterWhoseMailerFails() throws Exception {
-        outbox.add("b", "receipt", "first");
-        outbox.add("a", "receipt", "second");
-        outbox.add("b", "receipt", "repeated");
-        assertThrows(
-                IllegalStateException.class,
-                () -> outbox.send(letter -> {
-                    throw new IllegalStateException("the mail server is away");
-                }));
-        assertEquals(List.of("first", "second"), sendTo(new ArrayList<>()));
-        openOutbox();
-        outbox.add("a", "receipt", "repeated");
-        assertEquals(List.of(), sendTo(new ArrayList<>()));
+    void afterFiveHoursWithoutTheBroker_eachPaidOrderIsShipped() throws Exception {
+        AtomicBoolean isDown = new AtomicBoolean();
+        AtomicInteger failures = new AtomicInteger();
+        Inbox broker = wait -> {
+            if (isDown.get()) {
+                failures.incrementAndGet();
+                throw new IOException("the broker is away");
+            }
+            return queue.poll(wait);
+        };
+        queue.add(new Event.Delivery("tea", "d", 65, now));
+        for (int number = 0; number < 5; number++) {
+            order("o-" + number);
+        }
+        try (Service service = start(broker)) {
+            awaitEmpty(queue);
+            isDown.set(true);
+            awaitEqual(true, () -> failures.get() > 0, "the outage");
+            for (int number = 0; number < 65; number++) {
+                if (number >= 5) {
+                    clock.advance(300);
+                    order("o-" + number);
+                }
+                queue.add(new Event.Charge("o-" + number, "c", clock.instant()));
+            }
+            clock.advance(60);
+            for (long round = 1; round <= 2; round++) { // each of these letters shows that an upkeep has run
+                service.shop().checkout().accept(new Event.Chargeback("other-" + round, "c", now));
+                awaitEqual(round, () -> count(Letter.Kind.CHARGEBACK), "upkeeps");
+            }
+            isDown.set(false);
+            awaitEqual(65L, () -> count(Letter.Kind.PARCEL), "parcels");
+            assertEquals(0, count(Letter.Kind.REFUND));
+            assertEquals(List.of(), queue.deadLetters());
+        }
     }
 
-    private List<String> sendTo(List<String> texts) throws SQLException {
-        outbox.send(letter -> texts.add(letter.text()));
-        return texts;
+    @Test
+    void withCopies_anEventIsAcknowledgedOnlyWhenAPeerHasIt() throws Exception {
+        queue.add(new Event.Delivery("tea", "d", 4, now));
+        AtomicInteger polls = new AtomicInteger();
+        Inbox counted = wait -> {
+            polls.incrementAndGet();
+            return queue.poll(wait);
+        };
+        try (Service west = start("west", TwoNodes.NAMES, List.of(), counted)) {
+            awaitEqual(true, () -> polls.get() > 1, "a second attempt");
+            assertFalse(queue.awaitEmpty(Duration.ZERO));
+            try (Service east =
+                    start("east", TwoNodes.NAMES, List.of(west.node().address().toString()), new MemoryQueue())) {
+                awaitEmpty(queue);
+                assertEquals(4, east.shop().checkout().available("tea"));
+            }
+        }
+    }
+
+    private void order(String id) {
+        queue.add(new Event.Order(id, Map.of("tea", 1), clock.instant()));
+        queue.add(new Event.Approval(id, clock.instant()));
+    }
+
+    private long count(Letter.Kind kind) throws SQLException {
+        outbox.send((shop, letter) -> letters.add(letter));
+        return letters.stream().filter(letter -> letter.kind() == kind).count();
     }
 
     private Service start(Inbox inbox) {
+        return start("only", List.of("only"), List.of(), inbox);
+    }
+
+    private Service start(String name, List<String> nodes, List<String> seeds, Inbox inbox) {
+        Settings.Network network = Settings.Network.local(0, seeds);
         Settings settings =
-                new Settings("only", List.of("only"), directory.resolve("only"), 0, List.of(), Fixtures.TIMES);
+                new Settings(name, nodes, directory.resolve(name), network, nodes.size() - 1, Fixtures.TIMES);
         return new Service(settings, inbox, outbox, clock);
     }
 

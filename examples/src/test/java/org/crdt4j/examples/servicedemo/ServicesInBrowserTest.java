@@ -26,7 +26,7 @@ final class ServicesInBrowserTest {
     private Chromium window;
 
     @Test
-    void aVisitorSeesAllFourWithinAMinute_withoutPolling_andMarkupStaysText() throws Exception {
+    void aVisitorSeesParcelsDuringTheCutAndACorrectionAfterIt_withoutPolling_andMarkupStaysText() throws Exception {
         traffic = new Traffic(Fixtures.recordings(), ServicesCommand.SEED);
         try (TwoNodes started = new TwoNodes(clock);
                 ServicesPage page = new ServicesPage(started, 0);
@@ -39,29 +39,31 @@ final class ServicesInBrowserTest {
             window.open(page.url());
             play(32);
             awaitSame("#feed", ".id");
-            awaitSame("#stock", ".id");
-            awaitLetter("#apologies li", "is sold out");
-            awaitLetter("#shipments li", "order-6");
+            awaitSame("#checkout", ".id");
+            awaitLetter("#refunds li", "sold out");
+            awaitLetter("#parcels li", "teapot");
 
             click("#link");
             await("#link-state", "The link is cut");
-            play(14);
-            window.await(texts("#rides .east .state") + ".some(age => parseInt(age) >= 14)");
+            play(24);
+            window.await(texts("#rides .east .state") + ".some(age => parseInt(age) >= 24)");
             window.await("!" + has("#rides .id", "bus 5014")); // it has been silent for too long
-            await("#payments .west .state", "waits for bank");
             window.await(texts("#feed .west .id") + ".join() !== " + texts("#feed .east .id") + ".join()");
-            takeScreenshots();
+            // The node that runs the actions ships its own order for the second teapot of the cut.
+            awaitLetter(has("#parcels li", "order-21:") + " || " + has("#parcels li", "order-22:"));
+            await("#checkout .state", "ready to ship");
+            assertEquals("0", window.evaluate(texts("#corrections li") + ".length"));
+            window.screenshot(Path.of("target", "screenshots", "services-cut.png"));
 
             click("#link");
             awaitSame("#rides", ".faint");
             awaitSame("#feed", ".id");
             await("#feed .west .state", "came late");
-            await("#stock .state", "was served, now oversold");
-            window.screenshot(Path.of("target", "screenshots", "services-linked.png"));
-            String displaced = window.evaluate("[...document.querySelectorAll('#stock li')]"
-                    + ".find(row => row.textContent.includes('was served')).firstChild.textContent");
-            play(12);
-            awaitLetter("#apologies li", "Sorry, " + displaced + " ");
+            awaitLetter("#corrections li", "teapot may be missing");
+            awaitLetter("#checkout .state", "sold out, refunded");
+            awaitSame("#checkout", ".available");
+            awaitSame("#checkout", ".state");
+            takeScreenshots();
 
             window.evaluate("document.querySelector('#feed .west input').focus()");
             window.press("<img src=x>", "Enter");
@@ -96,13 +98,17 @@ final class ServicesInBrowserTest {
     }
 
     private void awaitLetter(String selector, String text) throws Exception {
+        awaitLetter(has(selector, text));
+    }
+
+    private void awaitLetter(String condition) throws Exception {
         Fixtures.awaitEqual(
                 "true",
                 () -> {
                     nodes.sendLetters();
-                    return window.evaluate(has(selector, text));
+                    return window.evaluate(condition);
                 },
-                text);
+                condition);
     }
 
     private void await(String selector, String text) throws Exception {
