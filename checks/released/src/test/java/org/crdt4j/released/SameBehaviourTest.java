@@ -101,7 +101,8 @@ final class SameBehaviourTest {
     @Test
     void eachListedDifference_isOfAProgram() throws IOException {
         List<String> names = Stream.concat(
-                        programs().stream().map(Program::name), Stream.of(RecordHistoriesTest.PROGRAM))
+                        programs().stream().map(Program::name),
+                        Stream.of(RecordHistoriesTest.PROGRAM, RandomCallsTest.PROGRAM))
                 .toList();
         differences()
                 .keySet()

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.crdt4j.released.calls.AnyCalls;
+import org.crdt4j.released.calls.CallsProgram;
+import org.crdt4j.released.calls.Comparison;
+import org.crdt4j.released.calls.Corrections;
+import org.crdt4j.released.calls.Difference;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Random calls have the same outcome on a release and on today's classes, apart from the {@link Corrections} that {@code differences.txt}
+ * lists. {@code -Dcalls.between=0.8.0,0.9.0} compares any two versions instead, of which the second may be {@code today}, and reports all
+ * differences. {@code -Dcalls.subjects} then selects subjects by a regular expression. {@code -Dcalls.seeds} sets the number of seeds.
+ */
+@Tag("slow")
+final class RandomCallsTest {
+
+    /** The name of this program in {@code differences.txt}. */
+    static final String PROGRAM = "random calls";
+
+    /* Ten seeds have each class of values with and without listeners. Fewer would not show each listed difference. */
+    private static final int SEEDS = Integer.getInteger("calls.seeds", 10);
+
+    private static final String BETWEEN = "calls.between";
+    private static final String TODAY = "today";
+    private static final String ALL = ".*";
+
+    static List<ReleasedVersion> releases() {
+        return ReleasedVersion.live(ReleasedVersion.V0_9_0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    @DisabledIfSystemProperty(named = BETWEEN, matches = ALL)
+    void today_differsOnlyInTheListedCases(ReleasedVersion release) throws IOException {
+        assertCovered(between(release.toString(), TODAY, ALL), SameBehaviourTest.listedFor(release, PROGRAM));
+    }
+
+    /** Without the property, this compares the newest release with itself. */
+    @Test
+    @Tag("long")
+    void chosenVersions_doNotDiffer() throws IOException {
+        ReleasedVersion newest = Collections.max(releases());
+        String[] versions = System.getProperty(BETWEEN, newest + "," + newest).split(",", -1);
+        assertEquals(2, versions.length, BETWEEN + " needs two versions, such as 0.8.0,0.9.0");
+
+        assertCovered(between(versions[0], versions[1], System.getProperty("calls.subjects", ALL)), Set.of());
+    }
+
+    @Test
+    @Tag("long")
+    @DisabledIfSystemProperty(named = BETWEEN, matches = ALL)
+    void knownRegressions_areReported() throws IOException {
+        List<Difference> found = between("0.8.0", "0.9.0", "handle (record|map)");
+
+        assertTrue(
+                found.stream()
+                        .anyMatch(each -> each.subject().equals("handle record")
+                                && each.aspect().equals(AnyCalls.VALUES)
+                                && each.is().length() < each.was().length()
+                                && each.is()
+                                        .replace(" done", "")
+                                        .equals(each.was().replace(" done", ""))),
+                "the lost write of a fluent bean");
+        assertTrue(
+                found.stream()
+                        .anyMatch(each -> each.subject().equals("handle map")
+                                && each.has("listeners")
+                                && each.was().equals("{}")
+                                && each.is().contains("getText")),
+                "the getters that a map with a listener runs");
+    }
+
+    @Test
+    void listedCase_mustApply_andCoversOnlyItsOutcome() {
+        var step = Map.of(AnyCalls.SETTING, "strings", AnyCalls.CALL, "size[]", AnyCalls.RESULT, "1");
+        Difference two = new Difference("handle set", 0, List.of(step), AnyCalls.RESULT, "2");
+        Difference three = new Difference("handle set", 1, List.of(step), AnyCalls.RESULT, "3");
+        Map<String, Predicate<Difference>> listed =
+                Map.of("two", each -> each.is().equals("2"));
+
+        assertEquals(List.of(), Comparison.complaints(List.of(two), listed));
+        assertEquals(List.of("1 not listed, such as " + three), Comparison.complaints(List.of(two, three), listed));
+        assertEquals(List.of("\"two\" is listed, but no longer applies."), Comparison.complaints(List.of(), listed));
+        assertEquals(
+                List.of("\"size\" accepts any outcome. It has to state the new one."),
+                Comparison.complaints(
+                        List.of(two),
+                        Map.of("size", each -> each.of(AnyCalls.CALL).equals("size[]"))));
+    }
+
+    private static void assertCovered(List<Difference> differences, Set<String> listed) {
+        List<String> complaints = Comparison.complaints(differences, Corrections.named(listed));
+        assertTrue(complaints.isEmpty(), () -> String.join("\n", complaints));
+    }
+
+    /* The failing actions would fill the log with their stack traces. */
+    private static List<Difference> between(String older, String newer, String subjects) throws IOException {
+        Logger log = Logger.getLogger("org.crdt4j");
+        Level level = log.getLevel();
+        log.setLevel(Level.OFF);
+        try {
+            return Comparison.between(
+                    start(older), start(newer), Path.of("api", older, "crdt-core.jar"), subjects, SEEDS);
+        } finally {
+            log.setLevel(level);
+        }
+    }
+
+    private static AnyCalls start(String version) {
+        if (version.equals(TODAY)) {
+            return new CallsProgram();
+        }
+        List<ReleasedVersion> known = ReleasedVersion.since(ReleasedVersion.V0_8_0);
+        return known.stream()
+                .filter(release -> release.toString().equals(version))
+                .findAny()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("The calls run on " + known + ", but not on " + version))
+                .start(AnyCalls.class, CallsProgram.class);
+    }
+}

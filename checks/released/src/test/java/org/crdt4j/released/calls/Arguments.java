@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released.calls;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.document.Kind;
+import org.crdt4j.events.Action;
+import org.crdt4j.log.Reservation;
+import org.crdt4j.sequence.Cursor;
+import org.crdt4j.sequence.History;
+
+/** Draws the arguments of the calls at one replica. A few of them are invalid. */
+final class Arguments {
+    private static final Set<Class<?>> FUNCTIONS = Set.of(
+            Runnable.class,
+            Consumer.class,
+            BiConsumer.class,
+            ObjLongConsumer.class,
+            Function.class,
+            UnaryOperator.class,
+            Action.class);
+
+    private static final Map<Class<?>, Function<Dice, Object>> SIMPLE = Map.ofEntries(
+            Map.entry(int.class, dice -> dice.oneIn(10) ? dice.below(12) - 1 : dice.below(3)),
+            Map.entry(long.class, dice -> dice.oneIn(40) ? Long.MAX_VALUE : dice.below(8) - 1L),
+            Map.entry(BigInteger.class, dice -> BigInteger.valueOf(dice.below(8) - 1L)),
+            Map.entry(boolean.class, dice -> dice.oneIn(2)),
+            Map.entry(String.class, dice -> dice.oneIn(30) ? "" : dice.key(3)),
+            Map.entry(String[].class, dice -> new String[] {dice.key(2)}),
+            Map.entry(byte[].class, dice -> new byte[dice.below(3)]),
+            Map.entry(UUID.class, dice -> new UUID(0, dice.below(3))),
+            Map.entry(CharSequence.class, dice -> dice.oneOf(Prose.PIECES)),
+            Map.entry(Instant.class, Arguments::time),
+            Map.entry(HybridTimestamp.class, dice -> HybridTimestamp.of(time(dice))),
+            Map.entry(Duration.class, dice -> Duration.ofMinutes(dice.below(90))),
+            Map.entry(ReplicaId.class, dice -> ReplicaId.of(1L + dice.below(2))),
+            Map.entry(Kind.class, dice -> dice.oneOf(List.of(Kind.REGISTER, Kind.COUNTER, Kind.TEXT))),
+            Map.entry(Record.class, dice -> Job.EMPTY.edited(dice).edited(dice)),
+            Map.entry(Class.class, dice -> Job.class));
+
+    /* Only the library makes these, so they are taken from earlier results. */
+    private static final Set<Class<?>> RETURNED = Set.of(Cursor.class, Dot.class, Reservation.class);
+
+    private static final Set<Class<?>> OTHERS =
+            Set.of(Object.class, Comparable.class, Collection.class, List.class, Set.class, Map.class, History.class);
+
+    private final Dice dice;
+    private final BiFunction<Method, Class<?>, Object> functions;
+    private final History history = new History();
+    private final Map<Class<?>, Object> returned = new HashMap<>();
+    private final List<Object> forms = new ArrayList<>();
+
+    Arguments(Dice dice, BiFunction<Method, Class<?>, Object> functions) {
+        this.dice = dice;
+        this.functions = functions;
+    }
+
+    static boolean existFor(Method method) {
+        return Stream.of(method.getParameterTypes())
+                .allMatch(type -> Stream.of(SIMPLE.keySet(), FUNCTIONS, RETURNED, OTHERS)
+                        .anyMatch(known -> known.contains(type)));
+    }
+
+    private static Instant time(Dice dice) {
+        return dice.instant().minusSeconds(dice.oneIn(20) ? dice.below(16_000) - 2000 : dice.below(60));
+    }
+
+    /** Keeps what the replica shows, for a form that is saved later. */
+    void openForm(Object shown) {
+        forms.add(shown);
+    }
+
+    void keep(Object result) {
+        if (result != null && RETURNED.contains(result.getClass())) {
+            returned.put(result.getClass(), result);
+        }
+    }
+
+    Object[] of(Method method, Object target) {
+        Class<?>[] types = method.getParameterTypes();
+        String name = method.getName();
+        Object form = forms.get(Math.max(0, forms.size() - 1 - dice.below(4)));
+        if (name.equals("edit") && types.length == 2 && types[0] == String.class) {
+            String text = form instanceof String shown ? shown : target.toString();
+            return new Object[] {text, Prose.edited(text, dice)};
+        } else if (name.equals("edit") && form instanceof List<?> list && types[0] == List.class) {
+            return new Object[] {list, dice.edited(list)};
+        } else if (name.equals("replace") && types.length == 3 && form instanceof String && !dice.oneIn(4)) {
+            return Prose.retypedLine(target.toString(), dice);
+        } else if (name.equals("write") && form instanceof Job job && types[0] == Record.class) {
+            return types.length == 1 ? new Object[] {job.edited(dice)} : new Object[] {job, job.edited(dice)};
+        }
+        boolean hasKeys = target.getClass().getName().matches(".*(Map|Tree).*");
+        Object[] arguments = new Object[types.length];
+        for (int index = 0; index < types.length; index++) {
+            Type generic = method.getGenericParameterTypes()[index];
+            if (FUNCTIONS.contains(types[index])) {
+                arguments[index] = functions.apply(method, types[index]);
+            } else if (types[index].isPrimitive() || !dice.oneIn(60)) {
+                arguments[index] =
+                        hasKeys && index == 0 && generic == Object.class ? dice.key(3) : draw(types[index], generic);
+            }
+        }
+        return arguments;
+    }
+
+    private Object draw(Class<?> type, Type generic) {
+        if (SIMPLE.containsKey(type)) {
+            return SIMPLE.get(type).apply(dice);
+        } else if (type == History.class) {
+            return history;
+        } else if (type == Object.class || type == Comparable.class) {
+            return type == Object.class ? element(generic) : dice.key(9);
+        } else if (!(generic instanceof ParameterizedType) || RETURNED.contains(type)) {
+            return returned.get(type);
+        }
+        Type[] parts = ((ParameterizedType) generic).getActualTypeArguments();
+        if (type == Map.class) {
+            return Map.of(dice.key(3), element(parts[1]));
+        }
+        List<Object> elements = Stream.generate(() -> element(parts[0]))
+                .limit(1L + dice.below(2))
+                .filter(Objects::nonNull)
+                .toList();
+        return type == Set.class ? new HashSet<>(elements) : elements;
+    }
+
+    /* The library names its type variables K for keys, P for parties and N for the nodes of a tree. */
+    private Object element(Type type) {
+        return switch (type.getTypeName().replace("? extends ", "")) {
+            case "K", "P", "java.lang.String" -> dice.key(3);
+            case "N" -> dice.key(5);
+            case "java.lang.Long" -> (long) dice.below(4);
+            default -> type instanceof Class<?> && type != Object.class ? returned.get(type) : dice.value();
+        };
+    }
+}

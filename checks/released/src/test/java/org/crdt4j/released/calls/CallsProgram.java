@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released.calls;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.Mergeable;
+import org.crdt4j.crdt.OpCrdt;
+import org.crdt4j.crdt.OpType;
+import org.crdt4j.events.Cases;
+import org.crdt4j.events.Feed;
+import org.crdt4j.events.Lateness;
+import org.crdt4j.events.LatestValues;
+import org.crdt4j.events.Stock;
+import org.crdt4j.map.ObservedRemoveMap;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.register.StageRegister;
+import org.crdt4j.register.Stages;
+import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.set.AddWinsSet;
+import org.crdt4j.sketch.BloomFilter;
+
+/** Has a subject for each type of the API, so that the types of a new release join by themselves. It runs on 0.8.0 and later. */
+public final class CallsProgram implements AnyCalls {
+    private static final String NAME = "x";
+    private static final Pattern HANDLE = Pattern.compile(".*\\.ReplicaObjects#(\\w+)\\(Ljava/lang/String;\\)");
+    private static final Pattern TYPE = Pattern.compile("(.*\\.(\\w+))#type\\(\\)");
+
+    private final Map<String, Function<Dice, Pair>> subjects = new TreeMap<>();
+    private Methods methods;
+
+    @Override
+    public List<String> use(Set<String> api) {
+        methods = new Methods(api);
+        subjects.clear();
+        for (String method : api) {
+            try {
+                addSubjectOf(method);
+            } catch (ReflectiveOperationException missing) {
+                throw new IllegalStateException("This version lacks " + method, missing);
+            }
+        }
+        addSubjectsWithParameters();
+        subjects.put("handle record", subjects.get("handle document"));
+        subjects.put("plain record", subjects.get("plain Document"));
+        subjects.put("handle form", subjects.get("handle text"));
+        subjects.put("plain form", subjects.get("plain Text"));
+        return List.copyOf(subjects.keySet());
+    }
+
+    private void addSubjectOf(String method) throws ReflectiveOperationException {
+        Matcher handle = HANDLE.matcher(method);
+        Matcher type = TYPE.matcher(method);
+        if (handle.matches()) {
+            Method lookup = ReplicaObjects.class.getMethod(handle.group(1), String.class);
+            addHandle(handle.group(1), replica -> Methods.invoke(lookup, replica, NAME));
+        } else if (type.matches()) {
+            Class<?> owner = Class.forName(type.group(1));
+            if (Mergeable.class.isAssignableFrom(owner)) {
+                addPlain(type.group(2), (CrdtType<?, ?, ?>)
+                        owner.getMethod("type").invoke(null));
+            } else if (OpCrdt.class.isAssignableFrom(owner)) {
+                addOperations(type.group(2), owner.getMethod("type").invoke(null));
+            }
+        }
+    }
+
+    private void addSubjectsWithParameters() {
+        Lateness lateness = Lateness.of(Duration.ofHours(1));
+        Duration keep = Duration.ofHours(3);
+        Stages stages = Stages.builder().path("a", "b", "c").build();
+        addHandle("Cases", replica -> Cases.of(replica, NAME, lateness, keep));
+        addHandle("Stock", replica -> Stock.of(replica, NAME, lateness, keep));
+        addHandle("Feed", replica -> Feed.of(replica, NAME, lateness, keep));
+        addHandle("LatestValues", replica -> LatestValues.of(replica, NAME, lateness, keep));
+        addHandle("stageRegister", replica -> replica.stageRegister(NAME, "letters", stages));
+        addHandle("bloomFilter", replica -> replica.bloomFilter(NAME, 10, 0.1));
+        addHandle("mapOf", replica -> replica.mapOf(NAME, AddWinsSet.type()));
+        addPlain("StageRegister", StageRegister.type(stages));
+        addPlain("BloomFilter", BloomFilter.type(10, 0.1));
+        addPlain("ObservedRemoveMap", ObservedRemoveMap.of(LastWriterWinsRegister.type()));
+    }
+
+    private void addHandle(String name, Function<ReplicaObjects, Object> lookup) {
+        subjects.put("handle " + name, dice -> new Pair.Handles(dice, lookup));
+    }
+
+    private void addPlain(String name, CrdtType<?, ?, ?> type) {
+        subjects.put("plain " + name, dice -> new Pair.Plain(dice, type));
+    }
+
+    @SuppressWarnings("unchecked") // the type parameters only have to agree with each other
+    private <T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> void addOperations(String name, Object found) {
+        OpType<T, O, S> type = (OpType<T, O, S>) found;
+        addHandle(name, replica -> replica.operations(NAME, type));
+        subjects.put("plain " + name, dice -> new Pair.Operations<T, O>(dice, type::create));
+    }
+
+    @Override
+    public List<Map<String, String>> run(String subject, int seed) {
+        Dice dice = new Dice(subject, seed);
+        try (Pair pair = subjects.get(subject).apply(dice)) {
+            return new Walk(subject, pair, dice, methods).steps();
+        }
+    }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released.calls;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The cases that {@code differences.txt} can name for the random calls. Each states a situation and its new outcome. */
+public final class Corrections {
+    private static final Map<String, Predicate<Difference>> CASES = Map.of();
+
+    private Corrections() {}
+
+    /** {@return the cases with some names} */
+    public static Map<String, Predicate<Difference>> named(Set<String> names) {
+        Map<String, Predicate<Difference>> cases = new TreeMap<>();
+        for (String name : names) {
+            cases.put(
+                    name,
+                    Objects.requireNonNull(CASES.get(name), () -> "Corrections lacks the case \"" + name + "\"."));
+        }
+        return cases;
+    }
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released.calls;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Tagged;
+import org.crdt4j.document.Document;
+import org.crdt4j.events.Cases;
+import org.crdt4j.events.Feed;
+import org.crdt4j.events.LatestValues;
+import org.crdt4j.events.Stock;
+import org.crdt4j.op.OpReplica;
+import org.crdt4j.replica.Handle;
+import org.crdt4j.replica.ReplicatedDocument;
+import org.crdt4j.replica.ReplicatedText;
+import org.crdt4j.sequence.Text;
+
+/** One random history of calls and merges at two replicas. */
+final class Walk {
+    private static final int STEPS = 50;
+    private static final List<String> KEYS = List.of("a", "b", "c");
+
+    private final boolean isRecord;
+    private final boolean isForm;
+    private final Pair pair;
+    private final Dice dice;
+    private final List<Caller> callers = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
+    private final List<String> callbacks = new ArrayList<>();
+
+    Walk(String subject, Pair pair, Dice dice, Methods methods) {
+        isRecord = subject.endsWith(" record");
+        isForm = subject.endsWith(" form");
+        this.pair = pair;
+        this.dice = dice;
+        for (int side = 0; side < 2; side++) {
+            callers.add(new Caller(dice, methods, calls, callbacks));
+        }
+    }
+
+    List<Map<String, String>> steps() {
+        prepare();
+        List<Map<String, String>> steps = new ArrayList<>();
+        steps.add(stepWith("nothing"));
+        while (steps.size() <= STEPS) {
+            dice.advance();
+            int side = dice.oneIn(3) ? 1 : 0;
+            calls.add("at " + side);
+            steps.add(stepWith(Shown.resultOf(() -> act(side))));
+        }
+        return steps;
+    }
+
+    private void prepare() {
+        Bean.CALLS.clear();
+        if (isForm && pair.object(0) instanceof Text text) {
+            text.append(Prose.START);
+        } else if (isForm) {
+            ((ReplicatedText) pair.object(0)).append(Prose.START);
+        }
+        pair.mergeInto(1);
+        for (int side = 0; side < 2; side++) {
+            read(side);
+            if (dice.hasListeners()) {
+                callers.get(side).listenTo(pair.object(side));
+            }
+        }
+    }
+
+    private Object act(int side) {
+        List<String> results = new ArrayList<>();
+        if (dice.oneIn(6)) {
+            calls.add("send");
+            pair.mergeInto(1 - side);
+        } else if (!isForm && dice.oneIn(10)) {
+            calls.add("together");
+            pair.together(side, object -> results.addAll(List.of(call(side, object), call(side, object))));
+        } else {
+            results.add(call(side, pair.object(side)));
+        }
+        return String.join(", ", results);
+    }
+
+    private String call(int side, Object object) {
+        Object result = callers.get(side).callAny(object, this::suits);
+        if (pair instanceof Pair.Operations<?, ?> operations && result instanceof Tagged<?> operation) {
+            operations.send(side, operation);
+        }
+        return Shown.of(result);
+    }
+
+    /* Records and forms need several related calls in a row, which are too rare among all methods of a document or a text. */
+    private boolean suits(Method method) {
+        List<Class<?>> types = List.of(method.getParameterTypes());
+        if (isRecord) {
+            return types.contains(Record.class)
+                    || types.contains(Class.class)
+                    || method.getName().matches("clear|exists");
+        }
+        return !isForm
+                || method.getName().matches("edit|undo")
+                || (method.getName().equals("replace") && types.size() == 3);
+    }
+
+    private Map<String, String> stepWith(String result) {
+        String values = Shown.resultOf(() -> read(0)) + " | " + Shown.resultOf(() -> read(1));
+        Map<String, String> step = Map.of(
+                AnyCalls.SETTING, dice.setting(),
+                AnyCalls.CALL, String.join("; ", calls),
+                AnyCalls.VALUES, values,
+                AnyCalls.RESULT, result,
+                AnyCalls.CALLBACKS, String.join("; ", callbacks),
+                AnyCalls.VERSIONS, Shown.resultOf(() -> List.of(pair.version(0), pair.version(1))),
+                AnyCalls.GETTERS, Bean.CALLS.toString());
+        calls.clear();
+        callbacks.clear();
+        Bean.CALLS.clear();
+        return step;
+    }
+
+    /* A record shows a change in place even if it was not stored, so the stored fields are read too. */
+    private Object read(int side) {
+        Object object = pair.object(side);
+        Object value = valueOf(object);
+        Object form = value;
+        if (isRecord) {
+            form = object instanceof Document plain
+                    ? plain.read(Job.class)
+                    : ((ReplicatedDocument) object).read(Job.class);
+        }
+        callers.get(side).arguments.openForm(form);
+        return isRecord ? List.of(form, value) : value;
+    }
+
+    private static Object valueOf(Object object) {
+        if (object instanceof Handle<?, ?> handle) {
+            return handle.current();
+        } else if (object instanceof OpReplica<?, ?> replica) {
+            return replica.object().value();
+        } else if (object instanceof Cases<?> cases) {
+            return KEYS.stream().map(cases::get).toList();
+        } else if (object instanceof Stock stock) {
+            return KEYS.stream().map(stock::available).toList();
+        } else if (object instanceof Feed<?> feed) {
+            return feed.newest(KEYS.size());
+        }
+        return object instanceof LatestValues<?> latest ? latest.snapshot() : ((Crdt<?, ?>) object).value();
+    }
+}
