@@ -42,6 +42,21 @@ final class TlsTest {
         }
     }
 
+    @Test
+    void healthCheck_mayNameAHostThatTheCertificateLacks(@TempDir Path folder) throws Exception {
+        SSLContext tls = selfSigned(folder.resolve("keys.p12"));
+        try (Replica replica = Replica.builder("dublin").open();
+                YServer server = YServer.builder(replica).tls(tls).start()) {
+            for (String host : List.of("localhost", "127.0.0.1:" + server.port(), "proxy.example.test")) {
+                try (Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", server.port())) {
+                    socket.getOutputStream().write(("GET / HTTP/1.1\r\nHost: " + host + "\r\n\r\n").getBytes(UTF_8));
+                    BufferedReader answer = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+                    assertEquals("HTTP/1.1 200 OK", answer.readLine(), host);
+                }
+            }
+        }
+    }
+
     private static SSLContext selfSigned(Path file) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
