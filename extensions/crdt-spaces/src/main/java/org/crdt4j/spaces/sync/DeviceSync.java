@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.sync;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -34,6 +35,19 @@ public interface DeviceSync {
 
     /** {@return the work that was set aside in any space, oldest first} */
     List<SetAsideWork> setAside();
+
+    /**
+     * Returns the present time of the server, as far as the device knows it. Give this time to the events that the app records with the
+     * classes of {@code org.crdt4j.events}, since they check an event against it. The call needs no network and does not wait.
+     *
+     * <p>The result is the clock of the device, corrected by the difference that the client last saw while it was connected. So it can jump in
+     * either direction. After a start of the app, a clock that is ahead is corrected only once the client has connected.
+     *
+     * <p>The default implementation, which no client of the library uses, returns the time of the system.
+     */
+    default Instant now() {
+        return Instant.now();
+    }
 
     /**
      * Lets the store pass to the user of the next token that the server accepts, for example after an account was renamed. Unsent changes are
