@@ -101,6 +101,7 @@ final class Rounds {
      */
     void connected(Track track, Requests requests, long watchedTag) {
         track.requests = requests;
+        track.knowsAccess = false;
         track.isUnchecked = watchedTag != Frame.NO_TAG;
         /* The space may have changed since the connection's queue has looked at it. */
         track.isOutdated = !track.isUnchecked || watchedTag != track.cursor.tag() || !isSettled(track);

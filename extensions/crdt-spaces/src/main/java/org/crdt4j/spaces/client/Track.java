@@ -86,7 +86,11 @@ final class Track {
     /** False once the device is known to have no blocks of an unfinished download. */
     boolean mayHoldBlocks = true;
 
-    boolean mayWrite;
+    volatile boolean mayWrite;
+
+    /** Whether {@link #mayWrite} is from an answer on the latest connection. */
+    volatile boolean knowsAccess;
+
     boolean isDenied;
     boolean hasSynced;
 
@@ -167,6 +171,24 @@ final class Track {
 
     boolean hasUnsent() {
         return edits.get() != sentEdits;
+    }
+
+    /**
+     * Returns whether the upkeep of late events may write. It must not make the first unsent change of a reader, whose space would then be
+     * refused. A new connection learns the access only for spaces with news, so this asks the server for a later upkeep. Thread-safe.
+     */
+    boolean allowsUpkeep() {
+        if (knowsAccess) {
+            return mayWrite;
+        } else if (hasUnsent()) {
+            return true;
+        }
+        post(() -> {
+            if (!knowsAccess && !isDenied && round == null) {
+                client.rounds.outdated(this);
+            }
+        });
+        return false;
     }
 
     /** Returns whether it was last dropped in order to get it again from a server that has deleted it or was restored. */
