@@ -14,11 +14,11 @@ import org.openjdk.jmh.annotations.State;
 public class CounterScenario {
 
     /** The implementation to measure. */
-    @Param
+    @Param({"OURS", "FLOOR", "PEKKO", "HAZELCAST", "WURMLOCH", "KOFRE", "ATOMIX", "AUTOMERGE"})
     public Contender contender;
 
     /** The number of replicas that have counted. */
-    @Param({"3", "64", "1024"})
+    @Param({"3", "64"})
     public int replicas;
 
     /** Ahead on even replicas. */

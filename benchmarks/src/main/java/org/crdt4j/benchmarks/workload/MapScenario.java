@@ -31,7 +31,7 @@ public class MapScenario {
     private static final int STRIDE = ONE_IN_200 - 10;
 
     /** The implementation to measure. */
-    @Param
+    @Param({"OURS", "FLOOR", "PEKKO", "KOFRE", "ATOMIX", "AUTOMERGE"})
     public Contender contender;
 
     /** Keys in the map. */

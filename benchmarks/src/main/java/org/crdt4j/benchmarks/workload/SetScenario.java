@@ -25,12 +25,12 @@ public class SetScenario {
 
     private static final int ONE_IN_200 = 200;
 
-    /** The implementation to measure. */
-    @Param
+    /** The implementation to measure. The defaults take part in all benchmarks of sets; {@link Contender} has more. */
+    @Param({"OURS", "FLOOR", "PEKKO", "KOFRE", "AUTOMERGE"})
     public Contender contender;
 
-    /** Elements in the set. */
-    @Param({"1000", "100000"})
+    /** Elements in the set. Some peers would need hours to build a set of 100,000. */
+    @Param("1000")
     public int size;
 
     Library library;

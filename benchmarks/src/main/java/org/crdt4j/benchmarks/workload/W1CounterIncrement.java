@@ -27,7 +27,7 @@ import org.openjdk.jmh.infra.Blackhole;
 @Measurement(iterations = 4, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 @Fork(
         value = 2,
-        jvmArgsAppend = {"-Xms4g", "-Xmx4g", "-XX:+AlwaysPreTouch", Contender.JVM_ARGUMENT})
+        jvmArgsAppend = {"-Xms1g", "-Xmx4g", "-XX:+AlwaysPreTouch", Contender.JVM_ARGUMENT})
 public class W1CounterIncrement {
 
     private static final int FIRST = 100;
@@ -60,7 +60,7 @@ public class W1CounterIncrement {
     public static class Counter {
 
         /** The implementation to measure. */
-        @Param
+        @Param({"OURS", "FLOOR", "PEKKO", "HAZELCAST", "WURMLOCH", "PEKKO_OPERATIONS", "KOFRE", "ATOMIX"})
         public Contender contender;
 
         CounterSubject counter;
@@ -72,7 +72,7 @@ public class W1CounterIncrement {
         }
     }
 
-    /** The operation-based counter, which only this library has. */
+    /** The operation-based counter of this library. */
     @State(Scope.Thread)
     public static class OperationCounter {
 
