@@ -22,7 +22,8 @@ final class Checkout {
         if (hash.isEmpty()) {
             return UNKNOWN;
         }
-        String changes = run(repository, "git", "status", "--porcelain", "--", ".", ":!benchmarks/results", ":!docs");
+        String changes = run(
+                repository, "git", "status", "--porcelain", "--", ".", ":!benchmarks/results", ":!docs", ":!README.md");
         return changes.isBlank() ? hash : hash + "-modified";
     }
 
