@@ -82,6 +82,7 @@ public final class BenchCommand {
                 yield EXIT_DONE;
             }
             case PAGE -> page(request);
+            case README -> readme(request);
             case CHECK -> check(request);
             case WORKLOADS, CURVES, WORST, REPLICA, UPDATES, CHANGES, SERVICE, NETWORK, EDITORS -> measure(request);
             case SPACES, CLIENTS -> {
@@ -107,6 +108,17 @@ public final class BenchCommand {
         keep(request, run);
         run.failed().forEach(failure -> err.println("crdt bench: no figure for " + failure));
         return run.failed().isEmpty() ? EXIT_DONE : EXIT_FAILED;
+    }
+
+    private int readme(Request request) throws BenchException, IOException {
+        PerformancePage table = PerformancePage.readmeTable();
+        List<Step> steps = ReadmeSteps.of(table, request.mode() == Request.Mode.SMOKE);
+        Run run = run(request, "", Checkout.commit(repository), steps, List.of());
+        out.print(table.render(SuiteResult.of(run)));
+        if (!run.failed().isEmpty()) {
+            throw BenchException.failure("no figure for " + String.join("; ", run.failed()));
+        }
+        return EXIT_DONE;
     }
 
     private int page(Request request) throws BenchException, IOException {

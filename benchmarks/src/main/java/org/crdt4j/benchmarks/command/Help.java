@@ -12,10 +12,11 @@ final class Help {
         workloads go to benchmarks/results; all others, and reports with pictures, to benchmarks/target/results.
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
-          --page           measures and rewrites the page on performance, in ten minutes or more; its parts for --only:
+          --readme         measures and prints the table of the README, in about two minutes; stores nothing
+          --page           measures and rewrites the pages on performance, in ten minutes or more; the parts for --only:
                            updates, objects, nodes, libraries, cache, spaces, clients, editors, and those that are
-                           measured only if they are named: plain, events, upkeep, writes, confirmed (about a minute
-                           each), documents (two), service (three) and keystrokes (five)
+                           measured only if they are named: memory, plain, events, upkeep, writes, confirmed (about a
+                           minute each), operations, documents (two), service (three) and keystrokes (five)
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes

@@ -12,8 +12,10 @@ import org.crdt4j.benchmarks.report.PerformancePage.Cell;
 import org.crdt4j.benchmarks.report.Section;
 import org.crdt4j.benchmarks.service.Provider;
 
-/** The parts of the page on performance. Each is measured and stored by itself, so that it can fail and be repeated alone. */
+/** The parts of the pages on performance. Each is measured and stored by itself, so that it can fail and be repeated alone. */
 enum PagePart {
+    OPERATIONS(Section.OPERATIONS),
+    MEMORY(Section.MEMORY),
     PLAIN(Section.PLAIN),
     SERVICE(Section.SERVICE),
     EVENTS(Section.EVENTS),
@@ -55,22 +57,25 @@ enum PagePart {
     /** Returns whether a run without {@code --only} measures it. Such a run keeps the stored figures of the other parts. */
     boolean isMeasuredByDefault() {
         return switch (this) {
-            case PLAIN, SERVICE, EVENTS, UPKEEP, DOCUMENTS, WRITES, CONFIRMED, KEYSTROKES -> false;
+            case OPERATIONS, MEMORY, PLAIN, SERVICE, EVENTS, UPKEEP, DOCUMENTS, WRITES, CONFIRMED, KEYSTROKES -> false;
             case UPDATES, OBJECTS, NODES, LIBRARIES, CACHE, SPACES, CLIENTS, EDITORS -> true;
         };
     }
 
     List<Cell> cells(PerformancePage page) {
-        return page.cells().stream()
-                .filter(cell -> sections.contains(cell.measure().section()))
-                .toList();
+        return page.cells().stream().filter(cell -> has(cell.measure())).toList();
+    }
+
+    /* A part measures either the library or an extension, so that each page has its own origin. */
+    private boolean has(Measure measure) {
+        return measure == Measure.SERVICE_SPACE_GET ? this == SPACES : sections.contains(measure.section());
     }
 
     /** Returns a step for each cell that JMH measures. */
     List<Step> steps(PerformancePage page, boolean isSmoke) {
         return cells(page).stream()
                 .filter(cell -> cell.measure().isTimed())
-                .map(cell -> this == SERVICE
+                .map(cell -> cell.measure().section() == Section.SERVICE
                         ? ServiceSteps.one(cell.measure(), Provider.valueOf(cell.contender()), cell.size(), isSmoke)
                         : new Step(cell.measure(), parameters(cell), isSmoke ? Effort.SMOKE : effort(cell)))
                 .toList();
@@ -84,7 +89,9 @@ enum PagePart {
                 List.of(
                         Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),
                         Probe.storage(OBJECT_COUNT).briefly(13));
-            case NODES -> List.of(Probe.PAIRS.briefly(15), Probe.CLUSTERS.briefly(40));
+            case NODES -> List.of(Probe.PAIRS.briefly(10), Probe.CLUSTERS.briefly(40));
+            case OPERATIONS -> List.of(Probe.MESSAGES);
+            case MEMORY -> List.of(Probe.ELEMENTS);
             case UPKEEP -> List.of(Probe.UPKEEP);
             case DOCUMENTS -> List.of(Probe.DOCUMENTS);
             case WRITES -> List.of(Probe.WRITES);
@@ -116,6 +123,7 @@ enum PagePart {
         boolean isPlain = cell.contender().equals("FLOOR") || cell.measure() == Measure.TEXT_FLOOR;
         Effort effort = switch (this) {
             case UPDATES, OBJECTS -> isPlain ? SHORT_PATH : LONG_PATH;
+            case OPERATIONS -> isPlain ? SHORT_PATH : EVENT;
             case PLAIN -> LONG_PATH;
             case EVENTS -> EVENT;
             case CACHE -> CACHED;

@@ -13,6 +13,7 @@ import org.crdt4j.benchmarks.events.UpkeepProbe;
 import org.crdt4j.benchmarks.network.ClusterProbe;
 import org.crdt4j.benchmarks.network.ConfirmProbe;
 import org.crdt4j.benchmarks.network.PairProbe;
+import org.crdt4j.benchmarks.operations.MessageProbe;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.scale.ReplicaProbe;
 import org.crdt4j.benchmarks.scale.StorageProbe;
@@ -21,6 +22,7 @@ import org.crdt4j.benchmarks.spaces.ManySpacesProbe;
 import org.crdt4j.benchmarks.spaces.SpacesProbe;
 import org.crdt4j.benchmarks.text.TextSizes;
 import org.crdt4j.benchmarks.workload.AllocationProbe;
+import org.crdt4j.benchmarks.workload.ElementHeapProbe;
 import org.crdt4j.benchmarks.workload.SizeProbe;
 import org.crdt4j.benchmarks.worst.WorstProbe;
 import org.crdt4j.benchmarks.writes.WritesProbe;
@@ -48,6 +50,13 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
 
     /** Bytes and heap of a text. */
     static final Probe TEXTS = new Probe("bytes and heap of a text", TextSizes.class.getName(), List.of(), 15);
+
+    /** The bytes of an encoded operation. */
+    static final Probe MESSAGES = new Probe("bytes of operations", MessageProbe.class.getName(), List.of(), 4);
+
+    /** The heap of one among a million elements. */
+    static final Probe ELEMENTS =
+            new Probe("heap of an element", ElementHeapProbe.class.getName(), List.of("1000000"), 60);
 
     /** The bytes of W13. */
     static final Probe CHANGES =

@@ -42,6 +42,8 @@ record Request(
     enum Task {
         /** The figures of the page on performance. */
         PAGE,
+        /** The table of the README, which is printed and not stored. */
+        README,
         /** The table of workloads. */
         WORKLOADS,
         /** Cost by size. */
@@ -74,7 +76,7 @@ record Request(
         /** Returns the kind of run for this task. */
         Section.Kind kind() {
             return switch (this) {
-                case PAGE -> Section.Kind.PAGE;
+                case PAGE, README -> Section.Kind.PAGE;
                 case CURVES -> Section.Kind.CURVES;
                 case WORST -> Section.Kind.WORST;
                 case REPLICA -> Section.Kind.REPLICA;
@@ -158,6 +160,9 @@ record Request(
     }
 
     private Request checked() throws BenchException {
+        if (task == Task.README && (mode == Mode.QUICK || only.isPresent() || out.isPresent())) {
+            throw BenchException.usage("--readme cannot be combined with --quick, --only or --out");
+        }
         if (jdk.isPresent() && !Files.isExecutable(jdk.get().resolve("bin").resolve("java"))) {
             throw BenchException.usage("--jdk: there is no bin/java in " + jdk.get());
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
@@ -21,10 +22,10 @@ public final class PairProbe {
 
     private PairProbe() {}
 
-    /** Runs the program. Arguments: the file to write, and optionally {@code brief}. */
+    /** Runs the program. Arguments: the file to write, and optionally {@code brief} for a short run without encryption. */
     public static void main(String[] arguments) throws IOException {
         JsonArray entries = arguments.length > 1
-                ? measure(1, UPDATES / 2, UPDATES_A_SECOND)
+                ? measure(List.of(Protection.PLAIN), ROUNDS, UPDATES / 2, UPDATES_A_SECOND)
                 : measure(ROUNDS, UPDATES, UPDATES_A_SECOND * SECONDS);
         Files.writeString(Path.of(arguments[0]), new Gson().toJson(entries));
     }
@@ -37,10 +38,14 @@ public final class PairProbe {
      * @param paced updates per round at a fixed rate
      */
     static JsonArray measure(int rounds, int fast, int paced) throws IOException {
+        return measure(List.of(Protection.values()), rounds, fast, paced);
+    }
+
+    private static JsonArray measure(List<Protection> protections, int rounds, int fast, int paced) throws IOException {
         Map<String, PairMeter> meters = new LinkedHashMap<>();
         JsonArray entries = new JsonArray();
         try {
-            for (Protection protection : Protection.values()) {
+            for (Protection protection : protections) {
                 PairMeter meter = new PairMeter(OurPair.of(protection));
                 meters.put(protection.name(), meter);
                 meter.hurry(fast);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The files generated from the stored results: the page on performance, the table of the README, and a report with pictures for each other suite. */
+/** The files generated from the stored results: the pages on performance, the table of the README, and a report with pictures for each other suite. */
 public final class Docs {
 
     /** The directory of the results that are under version control. */
@@ -21,6 +21,8 @@ public final class Docs {
     public static final Path REPORTS = Path.of("benchmarks", "target", "results");
 
     static final Path PAGE = Path.of("docs", "reference", "performance.md");
+
+    static final Path EXTENSIONS = Path.of("docs", "extensions", "performance.md");
 
     static final Path README = Path.of("README.md");
 
@@ -38,7 +40,8 @@ public final class Docs {
         this.repository = repository;
         for (SuiteResult result : Archive.read(repository.resolve(RESULTS)).results()) {
             if (result.kind() == Section.Kind.PAGE) {
-                files.put(PAGE, PerformancePage.read().render(result));
+                files.put(PAGE, PerformancePage.library().render(result));
+                files.put(EXTENSIONS, PerformancePage.extensions().render(result));
                 addReadme(result);
             } else {
                 RunPages.files(result).forEach((name, content) -> files.put(REPORTS.resolve(name), content));

@@ -13,7 +13,9 @@ import static org.crdt4j.benchmarks.report.Section.ELEMENTS;
 import static org.crdt4j.benchmarks.report.Section.EVENTS;
 import static org.crdt4j.benchmarks.report.Section.HEAP;
 import static org.crdt4j.benchmarks.report.Section.KEYSTROKES;
+import static org.crdt4j.benchmarks.report.Section.MEMORY;
 import static org.crdt4j.benchmarks.report.Section.OBJECTS;
+import static org.crdt4j.benchmarks.report.Section.OPERATIONS;
 import static org.crdt4j.benchmarks.report.Section.PAIR;
 import static org.crdt4j.benchmarks.report.Section.PLAIN;
 import static org.crdt4j.benchmarks.report.Section.REPLICAS;
@@ -311,6 +313,24 @@ public enum Measure {
     SPACES_MILLION(SPACES, "million", "loading and writing one of N new spaces, in 256 MB", "spaces-million"),
     SPACES_MILLION_HEAP(
             SPACES, "million", "live heap after N spaces", "spaces-million-heap", Target.absolute(256 << 20)),
+
+    OP_COUNTER_UPDATE(OPERATIONS, "operations", "counter: update", "OperationCosts.OfCounter.update"),
+    OP_COUNTER_SEND(OPERATIONS, "operations", "counter: send", "OperationCosts.OfCounter.send"),
+    OP_COUNTER_RECEIVE(OPERATIONS, "operations", "counter: receive", "OperationCosts.OfCounter.receive"),
+    OP_COUNTER_BYTES(OPERATIONS, "operations", "counter: bytes of a message", "op-counter-bytes"),
+    OP_SET_UPDATE(OPERATIONS, "operations", "set: update", "OperationCosts.OfSet.update"),
+    OP_SET_SEND(OPERATIONS, "operations", "set: send", "OperationCosts.OfSet.send"),
+    OP_SET_RECEIVE(OPERATIONS, "operations", "set: receive", "OperationCosts.OfSet.receive"),
+    OP_SET_BYTES(OPERATIONS, "operations", "set: bytes of a message", "op-set-bytes"),
+    OP_MAP_UPDATE(OPERATIONS, "operations", "map: update", "OperationCosts.OfMap.update"),
+    OP_MAP_SEND(OPERATIONS, "operations", "map: send", "OperationCosts.OfMap.send"),
+    OP_MAP_RECEIVE(OPERATIONS, "operations", "map: receive", "OperationCosts.OfMap.receive"),
+    OP_MAP_BYTES(OPERATIONS, "operations", "map: bytes of a message", "op-map-bytes"),
+
+    ELEMENT_HEAP(MEMORY, "memory", "an element of a set", "element-heap"),
+    ENTRY_HEAP(MEMORY, "memory", "an entry of a map", "entry-heap"),
+    OP_ELEMENT_HEAP(MEMORY, "memory", "an element of an operation-based set", "op-element-heap"),
+    OP_ENTRY_HEAP(MEMORY, "memory", "an entry of an operation-based map", "op-entry-heap"),
 
     PLAIN_STORED(PLAIN, "plain", "load a set of N, add and save", "StoredSet.loadAddSave"),
     PLAIN_FOLDED(PLAIN, "plain", "one delta in a fold of N", "FoldedDeltas.fold"),

@@ -15,19 +15,17 @@ import java.util.regex.Pattern;
 import org.crdt4j.benchmarks.report.Figure.Unit;
 
 /**
- * The page on performance: a template whose cells name the figures, and so also decide what is measured for it.
+ * A page on performance: a template whose cells name the figures, and so also decide what is measured for it.
  *
  * <p>A cell is {@code {{MEASURE CONTENDER SIZE}}}. The contender defaults to {@code OURS} and the size to 0; a final {@code /s} turns a time
- * into a rate. {@code {{origin}}} stands for the machine, the JDK, the commit and the date.
+ * into a rate. {@code {{origin}}} stands for the machine, the JDK, the commit and the date of the figures that the page shows.
  */
 public final class PerformancePage {
 
-    private static final String TEMPLATE = "performance.md.in";
     private static final String ORIGIN = "{{origin}}";
+    private static final String NOT_MEASURED = "not measured";
     private static final Pattern PLACE = Pattern.compile("\\{\\{(.*?)}}");
     private static final Pattern CELL = Pattern.compile("(\\w+)(?: ([A-Z]\\w*))?(?: (\\d+))?( /s)?");
-    private static final Pattern SECTION = Pattern.compile("(?ms)^## .*?(?=^## |\\z)");
-    private static final Pattern ROW = Pattern.compile("(?m)^\\|.*\\R");
     private static final MathContext PRECISION = new MathContext(2);
 
     /* Plain code does less work, and KRYO is this library in the Kryo of an application. */
@@ -70,13 +68,21 @@ public final class PerformancePage {
         this.template = template;
     }
 
-    /** {@return the page of the repository} */
+    /** {@return the pages of the library and of the extensions as one} */
     public static PerformancePage read() throws IOException {
-        return read(TEMPLATE);
+        return new PerformancePage(library().template + "\n" + extensions().template);
+    }
+
+    static PerformancePage library() throws IOException {
+        return read("performance.md.in");
+    }
+
+    static PerformancePage extensions() throws IOException {
+        return read("extensions.md.in");
     }
 
     /** Returns the table of the README, which repeats some cells of the page. */
-    static PerformancePage readmeTable() throws IOException {
+    public static PerformancePage readmeTable() throws IOException {
         return read("readme-table.md.in");
     }
 
@@ -94,22 +100,15 @@ public final class PerformancePage {
                 .toList();
     }
 
-    /** {@return the page with the figures of a result} A section or a row of which nothing was measured is left out. */
+    /** {@return the page with the figures of a result} A cell without a figure says so. */
     public String render(SuiteResult result) {
-        String measured =
-                withoutUnmeasured(ROW, withoutUnmeasured(SECTION, template, result.results()), result.results());
-        return PLACE.matcher(measured)
+        List<Cell> cells = cells();
+        String origin = result.source(run ->
+                        cells.stream().anyMatch(cell -> cell.in(run.results()).isPresent()))
+                .orElse(NOT_MEASURED);
+        return PLACE.matcher(template)
                 .replaceAll(place -> Matcher.quoteReplacement(
-                        place.group().equals(ORIGIN) ? result.source() : text(Cell.parse(place), result.results())));
-    }
-
-    private static String withoutUnmeasured(Pattern parts, String text, Results results) {
-        return parts.matcher(text).replaceAll(part -> {
-            List<Cell> cells = new PerformancePage(part.group()).cells();
-            boolean isShown = cells.isEmpty()
-                    || cells.stream().anyMatch(cell -> cell.in(results).isPresent());
-            return isShown ? Matcher.quoteReplacement(part.group()) : "";
-        });
+                        place.group().equals(ORIGIN) ? origin : text(Cell.parse(place), result.results())));
     }
 
     private static String text(Cell cell, Results results) {
@@ -120,7 +119,7 @@ public final class PerformancePage {
                             : rounded(figure.value(), figure.unit());
                     return beatsOurs(figure, results) ? "**" + text + "**" : text;
                 })
-                .orElse("not measured");
+                .orElse(NOT_MEASURED);
     }
 
     /* All counts on the page are rates. */

@@ -41,6 +41,10 @@ public enum Section {
     CLIENTS(Kind.CLIENTS, "Clients and history"),
     /** Spaces in a database. */
     SPACES(Kind.SPACES, "Spaces on PostgreSQL"),
+    /** The operation-based counter, set and map. */
+    OPERATIONS(Kind.PAGE, "An operation at its sender and at a receiver"),
+    /** The heap of an element in a large set or map. */
+    MEMORY(Kind.PAGE, "The heap of one among N elements"),
     /** Objects that an application stores and merges by itself. */
     PLAIN(Kind.PAGE, "A plain set"),
     /** The classes for late events. */

@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -114,8 +116,13 @@ public final class SuiteResult {
                 + distinct(Run::virtualMachines);
     }
 
-    /** Formats the origin for the page on performance. */
-    String source() {
+    /** Formats the origin of some runs for a page on performance. It is empty if there is no such run. */
+    Optional<String> source(Predicate<Run> isShown) {
+        List<Run> shown = runs.stream().filter(isShown).toList();
+        return shown.isEmpty() ? Optional.empty() : Optional.of(new SuiteResult(shown).source());
+    }
+
+    private String source() {
         return distinct(Run::machine) + "; JDK " + distinct(Run::jdk) + "; commit " + distinct(Run::commit) + "; "
                 + distinct(Run::date);
     }

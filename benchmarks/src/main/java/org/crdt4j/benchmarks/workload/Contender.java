@@ -44,11 +44,11 @@ public enum Contender {
                     .upTo(Participation.QUADRATIC, Measure.SET_BUILD)),
     /** Apache Gossip, where an update copies the whole set. */
     GOSSIP(Gossip::new, Participation.in(Participation.SETS).upTo(Participation.QUADRATIC, Measure.SET_BUILD)),
-    /** Pekko's operation-based types, which have no joins; an operation on a set visits all elements. */
+    /** Pekko's operation-based counter and set, which have no joins; an operation on a set visits all elements. */
     PEKKO_OPERATIONS(
             PekkoOperations::new,
-            Participation.in(Participation.COUNTERS, Participation.SETS, Participation.MAPS)
-                    .without(Measure.COUNTER_JOIN, Measure.SET_JOIN, Measure.MAP_JOIN)
+            Participation.in(Participation.COUNTERS, Participation.SETS)
+                    .without(Measure.COUNTER_JOIN, Measure.SET_JOIN)
                     .upTo(Participation.QUADRATIC, Measure.SET_BUILD)),
     /** Kofre, where an update or a delta of a set visits all elements: 300 milliseconds at 100,000. */
     KOFRE(

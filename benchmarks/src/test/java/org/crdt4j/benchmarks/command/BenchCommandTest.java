@@ -88,6 +88,28 @@ class BenchCommandTest {
     }
 
     @Test
+    @Tag("long")
+    void readme_printsTheWholeTable_andKeepsNothing() throws IOException {
+        assertEquals(0, run("--readme", "--smoke"), err::toString);
+        String table = out.toString(StandardCharsets.UTF_8);
+        assertTrue(table.startsWith("| JMH") && !table.contains("not measured"), table);
+        assertEquals(List.of(), files());
+    }
+
+    @Test
+    void readme_refusesOptionsThatWouldHaveNoEffect() {
+        assertEquals(2, run("--readme", "--quick"));
+        assertEquals(2, run("--readme", "--only", "plain"));
+        assertEquals(2, run("--readme", "--out", folder.toString()));
+    }
+
+    @Test
+    @Tag("long")
+    void smoke_ofTheOperations_givesAFigureForEachCell() {
+        assertEquals(0, run("--page", "--smoke", "--only", "operations"), err::toString);
+    }
+
+    @Test
     void help_isNoFailure() {
         assertEquals(0, run("--help"));
         assertTrue(out.toString(StandardCharsets.UTF_8).startsWith("usage: crdt bench"));

@@ -69,6 +69,7 @@ class PlanTest {
         plan("--updates").steps().forEach(step -> made.add(step.measure()));
         plan("--changes").steps().forEach(step -> made.add(step.measure()));
         plan("--service").steps().forEach(step -> made.add(step.measure()));
+        PagePart.OPERATIONS.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         PagePart.CACHE.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         PagePart.EVENTS.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         PagePart.PLAIN.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
@@ -115,11 +116,13 @@ class PlanTest {
     }
 
     @Test
-    void onlyEightPartsHaveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
+    void someParts_haveToBeNamed_andKeystrokesTakeAtMostFiveMinutes() throws BenchException {
         for (PagePart part : PagePart.values()) {
             assertEquals(
                     part != PagePart.KEYSTROKES
                             && part != PagePart.CONFIRMED
+                            && part != PagePart.OPERATIONS
+                            && part != PagePart.MEMORY
                             && part != PagePart.PLAIN
                             && part != PagePart.EVENTS
                             && part != PagePart.UPKEEP
@@ -131,6 +134,14 @@ class PlanTest {
             assertTrue(Request.parse(List.of("--page", "--only", part.title())).wants(part), part::title);
         }
         assertTrue(Plan.seconds(List.of(), PagePart.KEYSTROKES.probes()) <= TEN_MINUTES / 2);
+    }
+
+    @Test
+    void readme_hasAStepForEachCell_inUnderThreeMinutes() throws IOException {
+        PerformancePage table = PerformancePage.readmeTable();
+        List<Step> steps = ReadmeSteps.of(table, false);
+        assertEquals(table.cells().size(), steps.size());
+        assertTrue(Plan.seconds(steps, List.of()) < 180);
     }
 
     @Test

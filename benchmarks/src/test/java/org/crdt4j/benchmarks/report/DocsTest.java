@@ -24,13 +24,15 @@ class DocsTest {
     @Test
     void page_isWhatTheStoredResultSays() throws IOException {
         assertFalse(new Docs(REPOSITORY).stale().contains(Docs.PAGE), "run ./crdt bench --docs and commit the page");
+        assertFalse(
+                new Docs(REPOSITORY).stale().contains(Docs.EXTENSIONS), "run ./crdt bench --docs and commit the page");
     }
 
     @Test
     void readme_repeatsFiguresOfThePage() throws IOException {
         assertFalse(
                 new Docs(REPOSITORY).stale().contains(Docs.README), "run ./crdt bench --docs and commit the README");
-        assertTrue(PerformancePage.read()
+        assertTrue(PerformancePage.library()
                 .cells()
                 .containsAll(PerformancePage.readmeTable().cells()));
     }
@@ -77,14 +79,28 @@ class DocsTest {
     }
 
     @Test
-    void sectionOrRowWithoutAnyFigure_isLeftOut() {
+    void sectionOrRowWithoutAnyFigure_staysAndSaysSo() {
         SuiteResult result = SuiteResult.of(ReportTest.run("""
             [{"measure": "cluster-bytes", "size": 0, "contender": "OURS", "bytes": 86}]
             """));
         PerformancePage page = new PerformancePage(
                 "## A\n{{CLUSTER_IDLE}}\n## B\n| head |\n| {{CLUSTER_P99}} |\n| {{CLUSTER_BYTES}} |\n## C\n");
 
-        assertEquals("## B\n| head |\n| 86 B |\n## C\n", page.render(result));
+        assertEquals("## A\nnot measured\n## B\n| head |\n| not measured |\n| 86 B |\n## C\n", page.render(result));
+    }
+
+    @Test
+    void origin_namesOnlyTheRunsOfThePagesOwnFigures() {
+        Run later = ReportTest.run("""
+            [{"measure": "cluster-bytes", "size": 0, "contender": "OURS", "bytes": 86}]
+            """);
+        SuiteResult result = SuiteResult.of(ReportTest.run(ReportTest.RAW))
+                .updatedBy(at(later, "2026-01-05T00:00Z", "full", "nodes"));
+
+        assertEquals(
+                "86 B; 2 shared cores & more; JDK 17.0.15; commit abc1234; 2026-01-05",
+                new PerformancePage("{{CLUSTER_BYTES}}; {{origin}}").render(result));
+        assertEquals("not measured", new PerformancePage("{{origin}}").render(result));
     }
 
     @Test

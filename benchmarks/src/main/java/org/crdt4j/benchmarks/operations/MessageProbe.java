@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.operations;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.benchmarks.report.Results;
+import org.crdt4j.benchmarks.subject.Elements;
+import org.crdt4j.benchmarks.workload.Contender;
+
+/** Counts the bytes of a message of {@link OperationCosts}: the first one that writes a key again. */
+public final class MessageProbe {
+
+    private MessageProbe() {}
+
+    /** Runs the program. Its argument is the file to write. */
+    public static void main(String[] arguments) throws IOException {
+        JsonArray entries = new JsonArray();
+        measure(Kind.COUNTER, Measure.OP_COUNTER_BYTES, entries);
+        measure(Kind.SET, Measure.OP_SET_BYTES, entries);
+        measure(Kind.MAP, Measure.OP_MAP_BYTES, entries);
+        Files.writeString(Path.of(arguments[0]), new Gson().toJson(entries));
+    }
+
+    private static void measure(Kind kind, Measure measure, JsonArray entries) {
+        String[] keys = Elements.base(OperationCosts.KEYS);
+        for (Contender contender : kind.contenders()) {
+            try (Copies copies = kind.open(contender)) {
+                for (String key : keys) {
+                    copies.send(key);
+                }
+                entries.add(Results.entry(measure, 0, contender.name(), copies.length(copies.send(keys[0]))));
+            }
+        }
+    }
+}
