@@ -30,6 +30,7 @@ public final class OldTraces {
     private final List<Range> found = new ArrayList<>();
     private final List<Range> stillThere = new ArrayList<>();
     private final List<Range> discarded = new ArrayList<>();
+    private long fewestForAnEvent = 1;
 
     /**
      * Starts a pass over the objects.
@@ -46,6 +47,15 @@ public final class OldTraces {
 
     boolean isByAgeAlone() {
         return isByAgeAlone;
+    }
+
+    /** Sets how many old traces the next object needs to have before it may remove them by an event of its own. */
+    public void setFewestForAnEvent(long traces) {
+        fewestForAnEvent = traces;
+    }
+
+    boolean isWorthAnEvent(int traces) {
+        return traces >= fewestForAnEvent;
     }
 
     CausalContext among(CausalContext traces) {

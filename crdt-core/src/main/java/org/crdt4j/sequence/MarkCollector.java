@@ -51,6 +51,7 @@ final class MarkCollector {
             if (!stable.covers(seen)) {
                 settled.removeIf(write -> !stability.isSettled(write.replica(), write.counter()));
             }
+            settled = stability.isWorthAnEvent(settled.size()) ? settled : Set.of();
         } else {
             searchIfWorthwhile(store, seen, stable, stability);
         }

@@ -315,6 +315,43 @@ final class ForgettingTest {
     }
 
     @Test
+    void forgettingAnEarlierRemoval_renewsTheTimeToLiveOfNoType() {
+        Replica shop = open("shop", builder -> builder.timeToLive("cart/", WEEK));
+        Replica peer = open("peer", builder -> builder.timeToLive("cart/", WEEK));
+        List<Shelf> shelves = Shelf.ofEveryType();
+        for (Shelf shelf : shelves) {
+            shelf.add().apply(shop, 0, 1);
+            shelf.remove().apply(shop, 0, 1);
+            shelf.add().apply(peer, 0, 2);
+        }
+        cluster.days(3, shop, peer);
+        shelves.forEach(shelf -> shelf.add().apply(peer, 0, 4));
+        cluster.days(6, shop, peer);
+        assertEquals(shelves.size(), shop.names().size());
+
+        cluster.days(1, shop, peer);
+        assertEquals(Set.of(), shop.names());
+    }
+
+    @Test
+    void objectWithManyTraces_staysBoundedWhileItIsInUse_andExpiresLate() {
+        Replica shop = open("shop", builder -> builder.timeToLive("cart", WEEK));
+        shop.map("cart").put("tea", 1);
+        for (int day = 0; day < 30; day++) {
+            for (int key = 0; key < KEYS; key++) {
+                shop.map("cart").remove(day + "/" + key);
+            }
+            cluster.days(1, shop);
+            assertTrue(dots(shop, "cart") < 12 * KEYS, "day " + day);
+        }
+        cluster.days(7, shop);
+        assertEquals(Set.of("cart"), shop.names());
+
+        cluster.days(8, shop);
+        assertEquals(Set.of(), shop.names());
+    }
+
+    @Test
     void olderPeer_stopsForgetting_whileItAsks() {
         churn(eu);
         for (int day = 0; day < 12; day++) {
