@@ -13,7 +13,7 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.junit.jupiter.api.Test;
 
-/** What a peer does for an expired object does not depend on how many others expire with it. */
+/** What a peer does for an expired object does not depend on how many others expire with it, or have expired before. */
 final class ExpiryBatchCostTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -42,6 +42,29 @@ final class ExpiryBatchCostTest {
             long bytes = THREADS.getCurrentThreadAllocatedBytes() - before;
             assertEquals(Set.of(), us.names());
             return bytes / carts;
+        }
+    }
+
+    @Test
+    void firstCopyOfANewReplica_costsLittleForEachExpiredObject() {
+        int carts = 1_000;
+        try (Replica eu = open(1);
+                Replica fresh = open(2)) {
+            for (int cart = 0; cart < carts; cart++) {
+                eu.set("cart/" + cart).add("tea");
+            }
+            for (int round = 0; round < 3; round++) {
+                elapsed = elapsed.plusDays(2);
+                eu.expire();
+                eu.digest();
+            }
+            List<byte[]> copy = eu.deltasSince(fresh.version());
+            long before = THREADS.getCurrentThreadAllocatedBytes();
+            copy.forEach(fresh::receive);
+            fresh.expire();
+            long bytes = (THREADS.getCurrentThreadAllocatedBytes() - before) / carts;
+            assertEquals(eu.version(), fresh.version());
+            assertTrue(bytes < 11_000, bytes + " bytes for each expired object");
         }
     }
 
