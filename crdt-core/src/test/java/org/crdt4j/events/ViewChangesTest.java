@@ -177,6 +177,28 @@ final class ViewChangesTest {
     }
 
     @Test
+    void valueThatShowsAgainWhenTheClockIsSetBack_isReported() {
+        Replicas world = new Replicas();
+        LatestValues<Integer> values = new Systems(world.a).values;
+        Copy<LatestValues.Reading<Integer>> copy = new Copy<>(LatestValues.Reading::value);
+        values.onChange(copy);
+        values.put("a", 1, START);
+        world.pass(SHOWN.plusSeconds(10));
+        values.upkeep();
+        assertEquals(Map.of(), copy.items);
+
+        world.pass(Duration.ofSeconds(-20));
+        values.put("b", 2, world.now);
+        assertEquals(Map.of("a", 1, "b", 2), copy.items);
+        copy.check(values::get);
+
+        world.pass(Duration.ofSeconds(20));
+        values.upkeep();
+        assertEquals(Map.of("b", 2), copy.items);
+        copy.check(values::get);
+    }
+
+    @Test
     void silence_isReportedByTheExecutorOfTheListeners() {
         Replicas world = new Replicas();
         List<Runnable> tasks = new ArrayList<>();

@@ -137,6 +137,23 @@ final class ExpiryOfReusedNamesTest {
         assertCart("milk");
     }
 
+    /** The US store a version that covers the eggs. Europe has that version without the eggs, so its note must not refer to it. */
+    @Test
+    void versionFromAPeer_hidesNoChangeThatTheExpiryHasNotSeen() {
+        reuseTheCart(eu, us);
+        us.replica.set("cart/bob").add("jam");
+        pass(3, eu, us);
+        millis += LIFETIME.toMillis();
+        us.replica.set(CART).add("eggs");
+        Talk.pushes(us.replica, Replica::expire).forEach(eu.replica::receive);
+        assertEquals(1, storedVersions());
+        assertEquals(Set.of("milk"), eu.replica.set(CART).snapshot());
+
+        eu.replica.expire();
+        assertEquals(Set.of(), eu.replica.set(CART).snapshot());
+        assertCart("milk", "eggs");
+    }
+
     /** Europe knows lost events of the US under the number that the eggs get. */
     @Test
     void concurrentChangeAfterAnUnnoticedRestore_keepsTheCart() {
