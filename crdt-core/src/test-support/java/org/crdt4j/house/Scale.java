@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.house;
 
+import java.util.stream.LongStream;
+
 /** How often tests repeat what is random: {@code -Dcrdt4j.scale=10} repeats it ten times as often as a full build. A plain build has 0.1, and the gate 0.3. */
 public final class Scale {
 
@@ -8,6 +10,20 @@ public final class Scale {
     private static final double GATE = 0.3;
 
     private Scale() {}
+
+    /**
+     * Returns the seeds of a random test that has so many in a full build. They count from 0, or from {@code -Dcrdt4j.firstSeed}. With
+     * {@code -Dcrdt4j.seed}, there is only that seed.
+     */
+    public static long[] seeds(int count) {
+        long first = Long.getLong("crdt4j.seed", Long.getLong("crdt4j.firstSeed", 0));
+        return LongStream.range(first, first + (isReplay() ? 1 : of(count))).toArray();
+    }
+
+    /** Returns whether a single seed is repeated, so that a test cannot expect every kind of event to occur. */
+    public static boolean isReplay() {
+        return Long.getLong("crdt4j.seed") != null;
+    }
 
     /** How often to repeat now what a full build repeats so often; at least once. */
     public static int of(int repetitions) {

@@ -2,6 +2,7 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,20 +10,27 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The law of expiry: an object that is changed concurrently with its expiry ends as if it had not expired. It has each item once that was
- * added and not removed, in the order in which the writers saw them.
+ * added and not removed, in the order in which the writers saw them. The law tolerates two cases, which {@link ExpiryLimitsTest} shows,
+ * and demands that the replicas agree in these too.
  */
 final class ExpiryLawTest {
 
@@ -35,18 +43,31 @@ final class ExpiryLawTest {
 
     @Test
     void concurrentChanges_keepEachItemOnce() {
-        for (int seed = 0; seed < Scale.of(40); seed++) {
-            try {
-                History history = new History(seed);
-                if (seed % 2 == 1) {
-                    history.dropAnObject();
-                }
-                history.play();
-            } catch (AssertionError | RuntimeException failure) {
-                throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
+        LongStream.of(Scale.seeds(40)).forEach(this::play);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {104, 546, 615, 739, 1_000_111, 1_000_162, 73_310_081, 73_310_153})
+    @Tag("slow")
+    void historiesThatReachALimit_keepTheRestOfTheLaw(long seed) {
+        play(seed);
+    }
+
+    private void play(long seed) {
+        try {
+            History history = new History(seed);
+            if (seed % 2 == 1) {
+                history.dropAnObject();
             }
+            history.play();
+        } catch (AssertionError | RuntimeException failure) {
+            throw new AssertionError("-Dcrdt4j.seed=" + seed + ": " + failure.getMessage(), failure);
         }
     }
+
+    private record Expiry(Shelf shelf, VersionVector clock) {}
+
+    private record Removal(Shelf shelf, int item, History.Site site) {}
 
     private final class History {
 
@@ -62,7 +83,12 @@ final class ExpiryLawTest {
         private final Map<String, Integer> expiring = new HashMap<>();
         private final Map<String, List<List<Integer>>> views = new HashMap<>();
 
-        History(int seed) {
+        /* the latest race */
+        private final List<Expiry> expiries = new ArrayList<>();
+        private final List<Removal> removals = new ArrayList<>();
+        private List<Site> writers = List.of();
+
+        History(long seed) {
             random = new Random(seed * 7_919L);
             shelves = new ArrayList<>(Shelf.ofEveryType());
             Collections.shuffle(shelves, random);
@@ -78,6 +104,10 @@ final class ExpiryLawTest {
             private final Storage storage = new InMemoryStorage();
             private final StringBuilder heard = new StringBuilder();
             private Replica replica;
+
+            /* The objects of this race on whose expiry the replica could act, and those for which it has restarted while it still waited. */
+            private final Set<Shelf> settled = new HashSet<>();
+            private final Set<Shelf> interrupted = new HashSet<>();
 
             Site(int number) {
                 this.number = number;
@@ -104,7 +134,30 @@ final class ExpiryLawTest {
                 return opened;
             }
 
+            VersionVector clockOf(Shelf shelf) {
+                return replica.state()
+                        .objects()
+                        .find(shelf.name())
+                        .map(entry -> entry.clock().vector())
+                        .orElse(VersionVector.empty());
+            }
+
+            private boolean hasExpiryOf(Shelf shelf) {
+                return expiries.stream()
+                        .anyMatch(expiry ->
+                                expiry.shelf.equals(shelf) && replica.version().covers(expiry.clock));
+            }
+
+            void noteSettled() {
+                shelves.stream()
+                        .filter(shelf -> hasExpiryOf(shelf) && replica.version().covers(clockOf(shelf)))
+                        .forEach(settled::add);
+            }
+
             void restart() {
+                shelves.stream()
+                        .filter(shelf -> hasExpiryOf(shelf) && !settled.contains(shelf))
+                        .forEach(interrupted::add);
                 replica.close();
                 replica = open();
             }
@@ -145,11 +198,16 @@ final class ExpiryLawTest {
         private void race() {
             Collections.shuffle(sites, random);
             expiring.putAll(added);
-            List<Site> writers = sites.subList(0, 1 + random.nextInt(3));
+            expiries.clear();
+            removals.clear();
+            sites.forEach(site -> site.settled.clear());
+            sites.forEach(site -> site.interrupted.clear());
+            writers = List.copyOf(sites.subList(0, 1 + random.nextInt(3)));
             millis += LIFETIME.toMillis() + 1;
             for (Site site : sites.subList(writers.size(), writers.size() + 1 + random.nextInt(2))) {
                 site.replica.expire();
                 assertEquals(Set.of(), site.replica.names());
+                shelves.forEach(shelf -> expiries.add(new Expiry(shelf, site.clockOf(shelf))));
             }
             millis += any(ABSENCES).toMillis();
             for (Site writer : writers) {
@@ -165,6 +223,7 @@ final class ExpiryLawTest {
                                 .toList());
             }
             for (int steps = random.nextInt(30), step = 0; step < steps; step++) {
+                sites.forEach(Site::noteSettled);
                 disturb();
                 if (step == steps / 2 && random.nextBoolean()) {
                     change(any(sites), true);
@@ -203,8 +262,8 @@ final class ExpiryLawTest {
             for (Shelf shelf : shelves) {
                 List<Integer> before = shelf.items().apply(site.replica);
                 /* To empty an object that shows only the concurrent changes is to delete it, and then nothing comes back. */
-                int old = expiring.getOrDefault(shelf.name(), Integer.MAX_VALUE);
-                boolean removes = mayRemove && before.stream().anyMatch(item -> item <= old) && random.nextBoolean();
+                boolean removes =
+                        mayRemove && before.stream().anyMatch(item -> isOld(shelf, item)) && random.nextBoolean();
                 int index = random.nextInt(before.size() + (removes ? 0 : 1));
                 int item = removes ? before.get(index) : added.merge(shelf.name(), 1, Integer::sum);
                 Shelf.Change change = removes ? shelf.remove() : shelf.add();
@@ -216,6 +275,9 @@ final class ExpiryLawTest {
                 List<Integer> after = shelf.items().apply(site.replica);
                 wanted.get(shelf.name()).removeIf(each -> before.contains(each) && !after.contains(each));
                 if (removes) {
+                    before.stream()
+                            .filter(each -> !after.contains(each))
+                            .forEach(each -> removals.add(new Removal(shelf, each, site)));
                     wanted.get(shelf.name()).remove(item);
                 } else {
                     wanted.get(shelf.name()).add(item);
@@ -230,16 +292,21 @@ final class ExpiryLawTest {
         private void check() {
             for (Shelf shelf : shelves) {
                 List<Integer> items = shelf.items().apply(sites.get(0).replica);
+                tolerateRestarts(shelf, items);
                 assertEquals(
                         List.copyOf(wanted.get(shelf.name())),
                         items.stream().sorted().toList(),
                         shelf.name());
                 sites.forEach(site -> assertEquals(items, shelf.items().apply(site.replica), shelf.name()));
-                for (List<Integer> view : shelf.isOrdered() ? views.get(shelf.name()) : List.<List<Integer>>of()) {
-                    assertEquals(
-                            view.stream().filter(items::contains).toList(),
-                            items.stream().filter(view::contains).toList(),
-                            "the order of " + shelf.name());
+                for (int writer = 0; writer < writers.size() && shelf.isOrdered(); writer++) {
+                    boolean isInterrupted = writers.get(writer).interrupted.contains(shelf);
+                    List<Integer> view = views.get(shelf.name()).get(writer);
+                    checkOrder(
+                            shelf,
+                            view.stream()
+                                    .filter(item -> !isInterrupted || isOld(shelf, item))
+                                    .toList(),
+                            items);
                 }
                 if (shelf.name().equals("cart/rich")) {
                     assertEquals(items, Shelf.itemsWithMarks(sites.get(0).replica), "the items with their marks");
@@ -250,6 +317,48 @@ final class ExpiryLawTest {
                 assertEquals(site.replica.text("cart/text").toString(), site.heard.toString(), "what a listener heard");
                 assertEquals(sites.get(0).replica.version(), site.replica.version());
             }
+        }
+
+        /* An interrupted replica writes nothing back, does not report what it has removed, and does not put its inserts in order. */
+        private void tolerateRestarts(Shelf shelf, List<Integer> items) {
+            if (writers.stream().allMatch(writer -> writer.interrupted.contains(shelf))
+                    && items.stream().noneMatch(item -> isOld(shelf, item))) {
+                wanted.get(shelf.name()).removeIf(item -> isOld(shelf, item));
+            }
+            for (int item : items) {
+                List<Site> removers = removals.stream()
+                        .filter(removal -> removal.shelf.equals(shelf) && removal.item == item)
+                        .map(Removal::site)
+                        .toList();
+                if (isOld(shelf, item)
+                        && !removers.isEmpty()
+                        && removers.stream().allMatch(site -> site.interrupted.contains(shelf))) {
+                    wanted.get(shelf.name()).add(item);
+                }
+            }
+        }
+
+        private void checkOrder(Shelf shelf, List<Integer> view, List<Integer> items) {
+            for (int last = 0; last < view.size(); last++) {
+                int place = items.indexOf(view.get(last));
+                for (int first = 0; first < last && place >= 0; first++) {
+                    assertTrue(
+                            items.indexOf(view.get(first)) < place
+                                    || hasLostAllOldItems(shelf, view.subList(first, last + 1), items),
+                            () -> "the order of " + shelf.name() + " is " + items + ", but a writer saw " + view);
+                }
+            }
+        }
+
+        /* Only the old items between two inserts, when they are written back, restore the order of these. */
+        private boolean hasLostAllOldItems(Shelf shelf, List<Integer> part, List<Integer> items) {
+            List<Integer> old = part.stream().filter(item -> isOld(shelf, item)).toList();
+            return !old.isEmpty() && Collections.disjoint(old, items);
+        }
+
+        /** Returns whether an item is from before the latest race. */
+        private boolean isOld(Shelf shelf, int item) {
+            return item <= expiring.getOrDefault(shelf.name(), Integer.MAX_VALUE);
         }
 
         private <T> T any(List<T> some) {

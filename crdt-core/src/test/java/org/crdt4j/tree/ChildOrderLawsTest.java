@@ -2,13 +2,16 @@
 package org.crdt4j.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.crdt4j.causality.HybridClock;
@@ -22,7 +25,7 @@ import org.crdt4j.op.OpReplica;
  * the order that they gave them, except for the nodes that another user has moved or removed. The children begin without positions.
  *
  * <p>The second law has a limit while there are no positions: if two users each remove one of two neighbours, nothing has the order of these, and a
- * third user may rely on it. So until then either two users edit, or only one of three removes nodes. {@link OutlineTest} has that case.
+ * third user may rely on it. So the nodes that the third user has put after these two may be swapped. {@link OutlineTest} has that case.
  */
 final class ChildOrderLawsTest {
 
@@ -31,6 +34,9 @@ final class ChildOrderLawsTest {
         final OpReplica<MovableTree<String, String>, TreeOperation<String, String>> replica;
         final List<Tagged<TreeOperation<String, String>>> unsent = new ArrayList<>();
         List<String> list = new ArrayList<>();
+
+        /* the nodes that this user has removed since the last merge, while the children had no positions */
+        final Set<String> removedUnordered = new HashSet<>();
 
         /* whether operations are prepared without an identity, so that concurrent insertions at one place have equal paths */
         boolean isAnonymous;
@@ -45,13 +51,16 @@ final class ChildOrderLawsTest {
             list.add(id);
         }
 
-        void edit(String newId, boolean mayRemove, SplittableRandom random) {
+        void edit(String newId, SplittableRandom random) {
             int kind = list.isEmpty() ? 0 : random.nextInt(9);
             if (kind == 0) {
                 append(newId);
-            } else if (kind <= 2 && mayRemove) {
+            } else if (kind <= 2) {
                 String id = list.remove(random.nextInt(list.size()));
                 unsent.add(replica.update(tree -> tree.remove(id)));
+                if (replica.object().forest().root().ordered == null) {
+                    removedUnordered.add(id);
+                }
             } else {
                 boolean isNew = kind % 2 == 0;
                 String id = isNew ? newId : list.remove(random.nextInt(list.size()));
@@ -92,14 +101,18 @@ final class ChildOrderLawsTest {
         }
         merge(users, random);
         for (int round = 0; round < 4; round++) {
-            boolean isOrdered = users.get(0).replica.object().forest().root().ordered != null;
-            int editing = isOrdered ? users.size() : 2 + random.nextInt(2);
             for (int left = random.nextInt(15); left > 0; left--) {
-                int user = random.nextInt(editing);
-                users.get(user).edit("n" + ids++, isOrdered || editing == 2 || user == 0, random);
+                int user = random.nextInt(users.size());
+                users.get(user).edit("n" + ids++, random);
             }
             merge(users, random);
         }
+    }
+
+    /** Very few histories reach the limit, and this is one of them. */
+    @Example
+    void historyWithRemovedNeighbours_keepsTheRestOfTheOrder() {
+        eachUser_keepsTheOrderThatTheyMade(23_254);
     }
 
     private static void merge(List<User> users, SplittableRandom random) {
@@ -109,13 +122,13 @@ final class ChildOrderLawsTest {
             MovableTree<String, String> tree = user.replica.object();
             assertEquals(merged, tree.tops());
             Set<String> untouched = new HashSet<>(user.list);
-            users.stream()
-                    .filter(other -> !other.equals(user))
+            List<User> others =
+                    users.stream().filter(other -> !other.equals(user)).toList();
+            others.stream()
                     .flatMap(other -> other.unsent.stream())
                     .forEach(sent -> untouched.remove(sent.operation().node()));
-            assertEquals(
-                    user.list.stream().filter(untouched::contains).toList(),
-                    merged.stream().filter(untouched::contains).toList());
+            checkOrder(
+                    user, others, user.list.stream().filter(untouched::contains).toList());
             if (random.nextBoolean()) {
                 tree.compact(user.replica.delivered());
             }
@@ -123,8 +136,41 @@ final class ChildOrderLawsTest {
         }
         for (User user : users) {
             user.unsent.clear();
+            user.removedUnordered.clear();
             user.list = new ArrayList<>(merged);
         }
+    }
+
+    private static void checkOrder(User user, List<User> others, List<String> wanted) {
+        MovableTree<String, String> tree = user.replica.object();
+        List<String> merged = tree.tops();
+        assertEquals(
+                wanted.stream().sorted().toList(),
+                merged.stream().filter(wanted::contains).sorted().toList());
+        for (int index = 0; index < wanted.size(); index++) {
+            String later = wanted.get(index);
+            for (String earlier : wanted.subList(0, index)) {
+                assertTrue(
+                        merged.indexOf(earlier) < merged.indexOf(later)
+                                || haveEachRemovedOne(others, anchorOf(earlier, tree), anchorOf(later, tree)),
+                        () -> earlier + " and " + later + " of " + user.list + " are swapped in " + merged);
+            }
+        }
+    }
+
+    private static boolean haveEachRemovedOne(List<User> two, String one, String other) {
+        Set<String> first = two.get(0).removedUnordered;
+        Set<String> second = two.get(1).removedUnordered;
+        return !one.equals(other)
+                && ((first.contains(one) && second.contains(other)) || (first.contains(other) && second.contains(one)));
+    }
+
+    /** Returns the node without a position that a node follows, or an empty string if there is none. */
+    private static String anchorOf(String id, MovableTree<String, String> tree) {
+        return Optional.ofNullable(tree.forest().get(id))
+                .map(Branch.Node::key)
+                .map(key -> key.position().anchor())
+                .orElse("");
     }
 
     private static void checkStored(MovableTree<String, String> tree) {
