@@ -12,13 +12,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every event of a log counts once, at every consumer; the test detects faulty consumers. */
 final class SourceLogSimulationTest {
 
-    private static final int SEEDS = Scale.of(15);
+    private static final long[] SEEDS = Scale.seeds(15);
 
     @Test
     void redeliveredReorderedRebalanced_countsEachEventOnce() {
         long given = 0;
         long mostWaiting = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : SEEDS) {
             try {
                 SourceLogSimulation done = new SourceLogSimulation(seed, SourceLogSimulation.Mistake.NONE).run();
                 given += done.given();
@@ -27,7 +27,7 @@ final class SourceLogSimulationTest {
                 fail("new SourceLogSimulation(" + seed + ", NONE).run()", failure);
             }
         }
-        assertTrue(given > 13_000L * SEEDS, "events come again: " + given);
+        assertTrue(given > 13_000L * SEEDS.length, "events come again: " + given);
         assertTrue(mostWaiting > 50, "events come out of order: " + mostWaiting);
     }
 

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,6 +34,7 @@ final class ProtocolSimulation {
 
     private static final int MAX_SITES = 8;
     private static final int MAX_FLIGHTS = 200;
+    private static final int MAX_SKEW_MILLIS = 20_000;
 
     private final Random random;
 
@@ -47,6 +49,9 @@ final class ProtocolSimulation {
 
     /* whether sites also send what another lacks without being asked */
     private final boolean sendsDeltas;
+
+    /* further objects, which have a time to live; null if there are none */
+    private final @Nullable SimulatedCarts carts;
 
     private final Set<String> newTypes;
     private final SimulatedPlan plan;
@@ -71,7 +76,8 @@ final class ProtocolSimulation {
         WITHOUT_STORAGE,
         WITH_TEXTS,
         WITH_BACKUPS,
-        WITH_DELTAS
+        WITH_DELTAS,
+        WITH_EXPIRY
     }
 
     private ProtocolSimulation(long seed, SyncRules rules, boolean reusesIdentity, Cast cast) {
@@ -80,6 +86,7 @@ final class ProtocolSimulation {
         successions = cast == Cast.WITHOUT_STORAGE ? new Random(~seed) : null;
         backups = cast == Cast.WITH_BACKUPS ? new Random(~seed) : null;
         sendsDeltas = cast == Cast.WITH_DELTAS;
+        carts = cast == Cast.WITH_EXPIRY ? new SimulatedCarts(seed, () -> nowMillis, 2L * MAX_SKEW_MILLIS) : null;
         plan = SimulatedPlan.draw(random, rules, reusesIdentity);
         objects = SimulatedKinds.draw(random);
         if (cast == Cast.WITH_TEXTS) {
@@ -125,6 +132,21 @@ final class ProtocolSimulation {
     /** Runs one schedule in which sites also exchange the messages of {@link Replica#deltasSince}. */
     static SimulatedTotals runDeltas(long seed) {
         return new ProtocolSimulation(seed, new SyncRules(), false, Cast.WITH_DELTAS).run();
+    }
+
+    /** Runs one schedule in which further objects have a time to live, and returns how many of their items expired on the way. */
+    static int runExpiring(long seed) {
+        ProtocolSimulation schedule = new ProtocolSimulation(seed, new SyncRules(), false, Cast.WITH_EXPIRY);
+        schedule.run();
+        SimulatedCarts carts = Objects.requireNonNull(schedule.carts);
+        List<Replica> replicas =
+                schedule.sites.stream().map(SimulatedSite::replica).toList();
+        int expired = carts.check(replicas, schedule.crashes > 0);
+        schedule.nowMillis += carts.lifetimeMillis();
+        replicas.get(0).expire();
+        schedule.settle();
+        carts.checkExpired(replicas);
+        return expired;
     }
 
     private SimulatedTotals run() {
@@ -192,13 +214,14 @@ final class ProtocolSimulation {
 
     private SimulatedSite addSite() {
         int number = sites.size();
-        long skew = random.nextInt(-20_000, 20_000);
+        long skew = random.nextInt(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS);
         SimulatedSite site = new SimulatedSite(
                 number,
                 plan,
                 objects,
                 history,
                 () -> Instant.ofEpochMilli(nowMillis + skew),
+                builder -> carts == null ? builder : carts.withTimeToLive(builder),
                 push -> spread(number, push),
                 successions);
         sites.add(site);
@@ -230,6 +253,10 @@ final class ProtocolSimulation {
             backUpOrRestore(backups);
         }
         SimulatedSite site = any();
+        if (carts != null && site.mayWrite) {
+            nowMillis += carts.drawPause();
+            carts.act(site.replica());
+        }
         double choice = random.nextDouble();
         if (choice < 0.35) {
             if (site.mayWrite && step / 60 % 3 < 2) {

@@ -17,33 +17,30 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ProtocolSimulationTest {
 
-    private static final long SCHEDULES = Scale.of(125);
-    private static final long SCHEDULES_WITH_BACKUPS = Scale.of(50);
+    private static final long[] SEEDS = Scale.seeds(125);
+    private static final long[] SEEDS_WITH_BACKUPS = Scale.seeds(50);
     private static final long BROKEN_SCHEDULES = 600;
     private static final SyncRules RULES = new SyncRules();
 
     @Test
     @Tag("slow")
     void anySchedule_endsInTheValuesOfTheSpecificationEverywhere() {
-        Long only = Long.getLong("crdt4j.seed");
-        long first = only == null ? 0 : only;
-        long end = only == null ? SCHEDULES : only + 1;
         SimulatedTotals totals = SimulatedTotals.NONE;
-        for (long seed = first; seed < end; seed++) {
+        for (long seed : SEEDS) {
             totals = totals.plus(run(seed));
         }
         System.out.println("protocol simulation: no divergence in " + totals);
-        if (only == null) {
+        if (!Scale.isReplay()) {
             assertTrue(
-                    totals.events() > 20 * SCHEDULES
-                            && totals.collected() > SCHEDULES
-                            && totals.scans() > SCHEDULES / 2
-                            && totals.holes() > SCHEDULES
-                            && totals.joiners() > SCHEDULES / 4
-                            && totals.restarts() > SCHEDULES / 4
-                            && totals.crashes() > SCHEDULES / 20
-                            && totals.retirements() > SCHEDULES / 4
-                            && totals.comebacks() > SCHEDULES / 8,
+                    totals.events() > 20L * SEEDS.length
+                            && totals.collected() > SEEDS.length
+                            && totals.scans() > SEEDS.length / 2
+                            && totals.holes() > SEEDS.length
+                            && totals.joiners() > SEEDS.length / 4
+                            && totals.restarts() > SEEDS.length / 4
+                            && totals.crashes() > SEEDS.length / 20
+                            && totals.retirements() > SEEDS.length / 4
+                            && totals.comebacks() > SEEDS.length / 8,
                     () -> "the schedules do not put the protocol to the test");
         }
     }
@@ -60,11 +57,8 @@ class ProtocolSimulationTest {
     @Test
     @Tag("slow")
     void machinesThatAreSetBack_loseNothing_thoughTheyWriteBeforeTheyMeetAPeer() {
-        Long only = Long.getLong("crdt4j.seed");
-        long first = only == null ? 0 : only;
-        long end = only == null ? SCHEDULES_WITH_BACKUPS : only + 1;
         SimulatedTotals totals = SimulatedTotals.NONE;
-        for (long seed = first; seed < end; seed++) {
+        for (long seed : SEEDS_WITH_BACKUPS) {
             try {
                 totals = totals.plus(ProtocolSimulation.runRestoring(seed));
             } catch (RuntimeException failure) {
@@ -73,18 +67,34 @@ class ProtocolSimulationTest {
         }
         System.out.println("protocol simulation with backups: no divergence in " + totals);
         assertTrue(
-                only != null || totals.restored() > SCHEDULES_WITH_BACKUPS, "the schedules do not put it to the test");
+                Scale.isReplay() || totals.restored() > SEEDS_WITH_BACKUPS.length,
+                "the schedules do not put it to the test");
     }
 
     @Test
     void deltasSince_bringAllThatAPeerLacks_inAnySchedule() {
-        for (long seed = 0; seed < Scale.of(15); seed++) {
+        for (long seed : Scale.seeds(15)) {
             try {
                 ProtocolSimulation.runDeltas(seed);
             } catch (RuntimeException failure) {
                 fail("schedule " + seed + " with deltas failed", failure);
             }
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void objectsWithATimeToLive_convergeAndExpireOnTime_inAnySchedule() {
+        long[] seeds = Scale.seeds(25);
+        int expired = 0;
+        for (long seed : seeds) {
+            try {
+                expired += ProtocolSimulation.runExpiring(seed);
+            } catch (AssertionError | RuntimeException failure) {
+                fail("schedule " + seed + " with expiry failed; replay it with -Dcrdt4j.seed=" + seed, failure);
+            }
+        }
+        assertTrue(Scale.isReplay() || expired > seeds.length, "only " + expired + " items have expired");
     }
 
     @ParameterizedTest

@@ -26,32 +26,29 @@ import org.junit.jupiter.api.Test;
  */
 class RandomRetirementsTest {
 
-    private static final int RUNS = Scale.of(20);
+    private static final long[] SEEDS = Scale.seeds(20);
     private static final int STEPS = 120;
     private static final int MAX = 6;
 
     @Test
     void whoeverIsRetiredWhenever_everythingCountsOnce() {
         int comebacks = run(false);
-        assertTrue(comebacks > RUNS || isOne(), "of those who were retired enough must have been alive");
+        assertTrue(
+                comebacks > SEEDS.length || Scale.isReplay(), "of those who were retired enough must have been alive");
     }
 
     /** Replicas without a storage that end, and give their identity to one that begins. */
     @Test
     void whoeverTakesOverAnIdentity_everythingCountsOnce() {
         int successions = run(true);
-        assertTrue(successions > 2 * RUNS || isOne(), () -> "only " + successions + " identities were taken over");
-    }
-
-    private static boolean isOne() {
-        return Long.getLong("crdt4j.seed") != null;
+        assertTrue(
+                successions > 2 * SEEDS.length || Scale.isReplay(),
+                () -> "only " + successions + " identities were taken over");
     }
 
     private static int run(boolean keepsNothing) {
-        Long only = Long.getLong("crdt4j.seed");
-        long first = only == null ? 0 : only;
         int events = 0;
-        for (long seed = first; seed < (only == null ? RUNS : only + 1); seed++) {
+        for (long seed : SEEDS) {
             events += new Run(seed, keepsNothing).go();
         }
         return events;

@@ -32,7 +32,7 @@ class RestoreSimulationTest {
     void afterRestores_everyWriteCountsOnceOrAPeerIsRefused() {
         int repaired = 0;
         int refused = 0;
-        for (long seed = 0; seed < Scale.of(60); seed++) {
+        for (long seed : Scale.seeds(60)) {
             Cluster cluster = new Cluster(seed, true);
             if (cluster.isRefusing) {
                 refused++;
@@ -41,12 +41,12 @@ class RestoreSimulationTest {
                 repaired += cluster.hasNewIdentity() ? 1 : 0;
             }
         }
-        assertTrue(repaired > refused, repaired + " repaired, " + refused + " refused");
+        assertTrue(Scale.isReplay() || repaired > refused, repaired + " repaired, " + refused + " refused");
     }
 
     @Test
     void ordinaryRestarts_changeNoIdentityAndRefuseNothing() {
-        for (long seed = 0; seed < Scale.of(15); seed++) {
+        for (long seed : Scale.seeds(15)) {
             Cluster cluster = new Cluster(seed, false);
             assertFalse(cluster.hasRefused || cluster.hasNewIdentity(), "seed " + seed);
             cluster.assertAllWrites();

@@ -13,15 +13,12 @@ import org.junit.jupiter.api.Test;
  */
 class SuccessionSimulationTest {
 
-    private static final long SCHEDULES = Scale.of(50);
+    private static final long[] SEEDS = Scale.seeds(50);
 
     @Test
     void whoeverActsUnderAnIdentity_endsInTheValuesOfTheSpecification() {
-        Long only = Long.getLong("crdt4j.seed");
-        long first = only == null ? 0 : only;
-        long end = only == null ? SCHEDULES : only + 1;
         SimulatedTotals totals = SimulatedTotals.NONE;
-        for (long seed = first; seed < end; seed++) {
+        for (long seed : SEEDS) {
             try {
                 totals = totals.plus(ProtocolSimulation.runSuccessions(seed));
             } catch (RuntimeException failure) {
@@ -29,6 +26,6 @@ class SuccessionSimulationTest {
             }
         }
         System.out.println("simulation of successions: no divergence in " + totals);
-        assertTrue(only != null || totals.restarts() > SCHEDULES, "too few replicas have ended");
+        assertTrue(Scale.isReplay() || totals.restarts() > SEEDS.length, "too few replicas have ended");
     }
 }

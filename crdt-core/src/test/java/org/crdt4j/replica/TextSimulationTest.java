@@ -12,14 +12,11 @@ import org.junit.jupiter.api.Test;
  */
 class TextSimulationTest {
 
-    private static final long SCHEDULES = Scale.of(30);
+    private static final long[] SEEDS = Scale.seeds(30);
 
     @Test
     void texts_areTheSameEverywhere() {
-        Long only = Long.getLong("crdt4j.seed");
-        long first = only == null ? 0 : only;
-        long end = only == null ? SCHEDULES : only + 1;
-        for (long seed = first; seed < end; seed++) {
+        for (long seed : SEEDS) {
             try {
                 ProtocolSimulation.runTexts(seed);
             } catch (RuntimeException failure) {

@@ -24,7 +24,7 @@ final class TypeConflictSimulationTest {
 
     @Test
     void everyReplicaEndsWithAllThatWasAddedAndNotRemoved() {
-        for (long seed = 0; seed < Scale.of(40); seed++) {
+        for (long seed : Scale.seeds(40)) {
             try {
                 new Run(seed).run();
             } catch (RuntimeException | AssertionError failure) {

@@ -14,14 +14,11 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class VersionsSimulationTest {
 
-    private static final long SCHEDULES = Scale.of(20);
+    private static final long[] SEEDS = Scale.seeds(20);
 
     @Test
     void whateverSomeCannotRead_isThereWhenAllCanReadIt() {
-        Long only = Long.getLong("crdt4j.seed");
-        long first = only == null ? 0 : only;
-        long end = only == null ? SCHEDULES : only + 1;
-        for (long seed = first; seed < end; seed++) {
+        for (long seed : SEEDS) {
             try {
                 ProtocolSimulation.runMixed(seed);
             } catch (RuntimeException failure) {

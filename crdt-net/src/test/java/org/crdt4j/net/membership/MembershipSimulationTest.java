@@ -39,17 +39,19 @@ final class MembershipSimulationTest {
     @CsvSource({"3,0,10", "8,0,10", "32,0,3", "64,0,3", "8,0.1,10", "32,0.1,3", "64,0.1,15"})
     @Tag("slow")
     void silentCrash_isFoundByAllInTime(int size, double loss, int seedsOfABuild) {
-        int seeds = Scale.of(seedsOfABuild);
-        long[] times = new long[seeds];
-        long[] first = new long[seeds];
-        for (int seed = 0; seed < seeds; seed++) {
+        long[] seeds = Scale.seeds(seedsOfABuild);
+        int runs = seeds.length;
+        long[] times = new long[runs];
+        long[] first = new long[runs];
+        for (int run = 0; run < runs; run++) {
+            long seed = seeds[run];
             MembershipCluster cluster = new MembershipCluster(seed);
             List<Node> nodes = cluster.mesh(size);
             String story = "seed " + seed;
             assertTrue(cluster.runUntil(cluster::everybodyKnowsEverybody, Duration.ofSeconds(20)), story);
             cluster.loss = loss;
             cluster.run(Duration.ofSeconds(20));
-            Node victim = nodes.get(seed % size);
+            Node victim = nodes.get(Math.floorMod(seed, size));
             victim.up = false;
             long start = cluster.now;
             assertTrue(
@@ -57,19 +59,19 @@ final class MembershipSimulationTest {
                             () -> nodes.stream().anyMatch(node -> node.believes(victim) == MemberState.DEAD),
                             Duration.ofSeconds(20)),
                     story);
-            first[seed] = cluster.now - start;
+            first[run] = cluster.now - start;
             assertTrue(
                     cluster.runUntil(() -> cluster.everybodyBelieves(victim, MemberState.DEAD), Duration.ofSeconds(20)),
                     story);
-            times[seed] = cluster.now - start;
+            times[run] = cluster.now - start;
             cluster.run(Duration.ofSeconds(20));
             assertEquals(0, cluster.wronged(MemberState.DEAD), story);
         }
         Arrays.sort(times);
         Arrays.sort(first);
-        String report = "median of the first to find out " + first[seeds / 2] / 1e9 + " s, of the last "
-                + times[seeds / 2] / 1e9 + " s; the slowest " + times[seeds - 1] / 1e9 + " s";
-        assertTrue(times[seeds / 2] <= Duration.ofSeconds(5).toNanos(), report);
-        assertTrue(times[seeds - 1] <= Duration.ofSeconds(8).toNanos(), report);
+        String report = "median of the first to find out " + first[runs / 2] / 1e9 + " s, of the last "
+                + times[runs / 2] / 1e9 + " s; the slowest " + times[runs - 1] / 1e9 + " s";
+        assertTrue(times[runs / 2] <= Duration.ofSeconds(5).toNanos(), report);
+        assertTrue(times[runs - 1] <= Duration.ofSeconds(8).toNanos(), report);
     }
 }

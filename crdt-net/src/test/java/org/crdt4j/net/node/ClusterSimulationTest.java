@@ -25,41 +25,38 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class ClusterSimulationTest {
 
-    private static final long SCHEDULES = Scale.of(250);
+    private static final long[] SEEDS = Scale.seeds(250);
     private static final long BROKEN_SCHEDULES = 600;
 
     @Test
     @Tag("slow")
     void anySchedule_keepsAllPromises() {
-        Long only = Long.getLong("crdt4j.seed");
-        long first = only == null ? 0 : only;
-        long end = only == null ? SCHEDULES : only + 1;
         long updates = 0;
         long frames = 0;
         long withOperator = 0;
         Map<Incident, Integer> incidents = new EnumMap<>(Incident.class);
-        for (ClusterSchedule.Story story : runInParallel(first, end)) {
+        for (ClusterSchedule.Story story : runInParallel(SEEDS)) {
             updates += story.updates();
             frames += story.frames();
             withOperator += Math.min(1, story.retired());
             story.incidents().forEach((incident, count) -> incidents.merge(incident, count, Integer::sum));
         }
-        System.out.println("cluster simulation: every promise kept in " + (end - first) + " schedules, " + updates
+        System.out.println("cluster simulation: every promise kept in " + SEEDS.length + " schedules, " + updates
                 + " updates, " + frames + " frames, " + withOperator
                 + " schedules with late writes of replicas that had to be retired, " + incidents);
-        if (only == null) {
+        if (!Scale.isReplay()) {
             assertTrue(
-                    updates > 10 * SCHEDULES && incidents.keySet().equals(Set.of(Incident.values())),
+                    updates > 10L * SEEDS.length && incidents.keySet().equals(Set.of(Incident.values())),
                     () -> "the schedules do not put the cluster to the test");
             assertTrue(
-                    LongStream.range(first, end)
+                    LongStream.of(SEEDS)
                             .anyMatch(seed -> ClusterSchedule.balancer(seed) == SimulatedCluster.Balancer.HIDES_SOURCE),
                     "no schedule has a load balancer that hides the source");
         }
     }
 
-    private static List<ClusterSchedule.Story> runInParallel(long first, long end) {
-        return LongStream.range(first, end)
+    private static List<ClusterSchedule.Story> runInParallel(long... seeds) {
+        return LongStream.of(seeds)
                 .parallel()
                 .mapToObj(ClusterSimulationTest::run)
                 .toList();
@@ -76,7 +73,7 @@ final class ClusterSimulationTest {
     @Test
     @Tag("slow")
     void sameSeed_isTheSameStoryBitForBit() {
-        List<ClusterSchedule.Story> besideOthers = runInParallel(0, 5);
+        List<ClusterSchedule.Story> besideOthers = runInParallel(0, 1, 2, 3, 4);
         for (int seed = 0; seed < 5; seed++) {
             ClusterSchedule.Story story = run(seed);
             assertEquals(story, besideOthers.get(seed), "seed " + seed);

@@ -96,7 +96,7 @@ final class FormationSimulationTest {
     @ParameterizedTest
     @EnumSource(names = {"ADVERTISED", "HIDES_SOURCE"})
     void rollingUpdateBehindABalancer_endsWithAllLinks(Balancer balancer) {
-        for (long seed = 0; seed < Scale.of(50); seed++) {
+        for (long seed : Scale.seeds(50)) {
             begin(seed, balancer);
             int size = 3 + (int) (seed % 4);
             startAtTheFirst(size);
@@ -108,7 +108,7 @@ final class FormationSimulationTest {
 
     @Test
     void largeClusterBehindABalancer_staysWholeWhenItsOldestNodesLeave() {
-        for (long seed = 0; seed < Scale.of(3); seed++) {
+        for (long seed : Scale.seeds(3)) {
             begin(seed, Balancer.HIDES_SOURCE);
             cluster.limits = cluster.limits.withMembers(1000, 8);
             startAtTheFirst(16);
@@ -119,7 +119,7 @@ final class FormationSimulationTest {
 
     @Test
     void partitionBehindABalancer_heals() {
-        for (long seed = 0; seed < Scale.of(10); seed++) {
+        for (long seed : Scale.seeds(10)) {
             begin(seed, Balancer.HIDES_SOURCE);
             startAtTheFirst(6);
             assertTrue(cluster.runUntil(this::isMesh, MINUTE), story);
@@ -132,7 +132,7 @@ final class FormationSimulationTest {
 
     @Test
     void memberThatEndsWithItsOnlyPeerBehindABalancer_isFoundDead() {
-        for (long seed = 0; seed < Scale.of(10); seed++) {
+        for (long seed : Scale.seeds(10)) {
             begin(seed, Balancer.HIDES_SOURCE);
             startAtTheFirst(5);
             cluster.run(Duration.ofSeconds(1));
@@ -146,7 +146,7 @@ final class FormationSimulationTest {
 
     @Test
     void dialsThroughABalancer_replaceNoLink() {
-        for (long seed = 0; seed < Scale.of(10); seed++) {
+        for (long seed : Scale.seeds(10)) {
             begin(seed, Balancer.HIDES_SOURCE);
             startAtTheFirst(4);
             assertTrue(cluster.runUntil(this::isMesh, MINUTE), story);
@@ -179,7 +179,7 @@ final class FormationSimulationTest {
 
     @Test
     void memberThatReturns_isDialedAtOnce() {
-        for (long seed = 0; seed < Scale.of(20); seed++) {
+        for (long seed : Scale.seeds(20)) {
             begin(seed, Balancer.NONE);
             startAtTheFirst(3);
             assertTrue(cluster.runUntil(this::isMesh, MINUTE), story);
@@ -211,7 +211,7 @@ final class FormationSimulationTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 36})
     void healthyCluster_warnsOfNothing_whileNodesJoinAreReplacedCrashAndLeave(int size) {
-        for (long seed = 0; seed < Scale.of(3); seed++) {
+        for (long seed : Scale.seeds(3)) {
             begin(seed, Balancer.NONE);
             startAtTheFirst(size);
             cluster.run(Duration.ofSeconds(30));

@@ -47,7 +47,7 @@ final class MembersSimulationTest {
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.1})
     void nodesThatKnowOneOtherEach_allFindEachOther(double loss) {
-        for (long seed = 0; seed < Scale.of(10); seed++) {
+        for (long seed : Scale.seeds(10)) {
             var cluster = cluster(seed);
             cluster.faults = cluster.faults.withLoss(loss);
             var nodes = newcomers(cluster, 8);
@@ -65,7 +65,7 @@ final class MembersSimulationTest {
 
     @Test
     void crashedNode_isDeadForAllWithinSecondsAndBackWhenItIsBack() {
-        for (long seed = 0; seed < Scale.of(5); seed++) {
+        for (long seed : Scale.seeds(5)) {
             var cluster = cluster(seed);
             var nodes = newcomers(cluster, 5);
             String story = "seed " + seed;
@@ -89,7 +89,7 @@ final class MembersSimulationTest {
 
     @Test
     void nodeThatLeaves_isMissedByNobody() {
-        for (long seed = 0; seed < Scale.of(5); seed++) {
+        for (long seed : Scale.seeds(5)) {
             var cluster = cluster(seed);
             var nodes = newcomers(cluster, 5);
             String story = "seed " + seed;
@@ -118,7 +118,7 @@ final class MembersSimulationTest {
 
     @Test
     void sidesOfAPartition_buryEachOtherAndMeetAgainThoughOnlyOneIsASeed() {
-        for (long seed = 0; seed < Scale.of(5); seed++) {
+        for (long seed : Scale.seeds(5)) {
             var cluster = cluster(seed);
             var nodes = newcomers(cluster, 6);
             assertTrue(cluster.runUntil(() -> isMesh(nodes), Duration.ofSeconds(10)), "seed " + seed);

@@ -25,9 +25,8 @@ final class OrderlyStopSimulationTest {
     @ParameterizedTest
     @EnumSource
     void nodesThatStopInOrder_loseNothing(Deployment deployment) {
-        Long only = Long.getLong("crdt4j.seed");
-        long schedules = Scale.of(deployment == Deployment.ABOVE_THE_MESH ? 8 : 40);
-        List<String> failures = (only == null ? LongStream.range(0, schedules) : LongStream.of(only))
+        long[] seeds = Scale.seeds(deployment == Deployment.ABOVE_THE_MESH ? 8 : 40);
+        List<String> failures = LongStream.of(seeds)
                 .mapToObj(seed -> failureOf(seed, deployment, true))
                 .flatMap(Optional::stream)
                 .toList();

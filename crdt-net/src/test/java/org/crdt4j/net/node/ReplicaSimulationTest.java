@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real replicas and protocols on virtual time: loss, delay, partitions, new nodes. A failure names the seed. */
 final class ReplicaSimulationTest {
-    private static final int SEEDS = Scale.of(15);
+    private static final long[] SEEDS = Scale.seeds(15);
 
     private static SimulatedCluster<Participant.Real> cluster(long seed) {
         return new SimulatedCluster<>(
@@ -33,7 +33,7 @@ final class ReplicaSimulationTest {
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.1, 0.3})
     void replicas_agreeInTheEnd(double loss) {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS) {
             var cluster = cluster(seed);
             cluster.faults = cluster.faults.withLoss(loss);
             SplittableRandom random = new SplittableRandom(seed);
@@ -57,7 +57,7 @@ final class ReplicaSimulationTest {
     @Test
     void changeAfterALostOne_isThereLongBeforeTheNextRound() {
         long slowest = 0;
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS) {
             var cluster = cluster(seed);
             var from = cluster.add(1);
             var to = cluster.add(2, 1);
@@ -79,7 +79,7 @@ final class ReplicaSimulationTest {
 
     @Test
     void nodeThatWasAway_getsWhatItMissedFromOne() {
-        for (long seed = 0; seed < Scale.of(3); seed++) {
+        for (long seed : Scale.seeds(3)) {
             var cluster = cluster(seed);
             var nodes = cluster.mesh(8);
             assertTrue(cluster.runUntil(() -> agree(nodes), Duration.ofSeconds(5)), "seed " + seed);

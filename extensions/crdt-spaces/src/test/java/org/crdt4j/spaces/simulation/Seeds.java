@@ -10,7 +10,7 @@ import org.crdt4j.house.Scale;
  */
 record Seeds(long first, long last, boolean areChosen) {
 
-    /** Returns the chosen seeds, or else so many from 0 as the scale makes of a count. */
+    /** Returns the chosen seeds, or else those of {@link Scale#seeds}. */
     static Seeds orScaled(int count) {
         Long only = Long.getLong("crdt4j.seed");
         String range = System.getProperty("crdt4j.seeds");
@@ -20,7 +20,8 @@ record Seeds(long first, long last, boolean areChosen) {
             String[] ends = range.split("-", 2);
             return new Seeds(Long.parseLong(ends[0]), Long.parseLong(ends[1]), true);
         }
-        return new Seeds(0, Scale.of(count) - 1L, false);
+        long[] scaled = Scale.seeds(count);
+        return new Seeds(scaled[0], scaled[scaled.length - 1], scaled[0] != 0);
     }
 
     int count() {
