@@ -75,6 +75,43 @@ final class EventsAtDevicesTest {
         assertFalse(space.sync().status().hasUnsent());
     }
 
+    private static void assertUpkeepWithoutActionsWritesNothing(Space space) {
+        feed(space).upkeep();
+        LatestValues.of(space, "positions", LATENESS, ofDays(1)).upkeep();
+        assertFalse(space.sync().status().hasUnsent());
+    }
+
+    /** The device cannot tell a writer from a reader then. */
+    private Devices.Device runActionAfterAnOfflineStart() {
+        Processes.stored(atServer, () -> {
+            Cases<Integer> payments = Cases.of(atServer, "payments", LATENESS, ofDays(1));
+            payments.open("paid", 1, List.of("bank"), now);
+            payments.confirm("paid", "bank", now);
+        });
+        Devices.Device first = start();
+        first.synced(NAME);
+        first.spaces().close();
+        cable.cut();
+        Devices.Device second = start();
+        List<String> keys = new CopyOnWriteArrayList<>();
+        Cases.of(second.space(NAME), "payments", LATENESS, ofDays(1)).upkeep((key, payment) -> keys.add(payment.id()));
+        assertEquals(List.of("paid"), keys);
+        second.goOnline();
+        return second;
+    }
+
+    @Test
+    void writer_runsActionsAfterAnOfflineStart() {
+        runActionAfterAnOfflineStart().synced(NAME);
+        assertEquals(0, Cases.of(atServer, "payments", LATENESS, ofDays(1)).dueActions());
+    }
+
+    @Test
+    void readerThatRunsActionsBeforeItKnowsItsAccess_isRefused() {
+        devices.access.put("ann " + NAME, Access.READ);
+        runActionAfterAnOfflineStart().await(NAME, SyncStatus.State.REFUSED);
+    }
+
     @Test
     void reader_staysSynchronisedAfterEachUpkeep_alsoAfterAnOfflineStart() {
         devices.access.put("ann " + NAME, Access.READ);
@@ -83,7 +120,7 @@ final class EventsAtDevicesTest {
             now = time;
             cable.cut();
             Devices.Device reader = start();
-            assertUpkeepWritesNothing(reader.space(NAME));
+            assertUpkeepWithoutActionsWritesNothing(reader.space(NAME));
             reader.goOnline();
             assertUpkeepWritesNothing(reader.synced(NAME));
             reader.await(NAME, SyncStatus.State.STORED);
@@ -116,7 +153,7 @@ final class EventsAtDevicesTest {
         devices.access.put("ann " + NAME, Access.READ);
         device.goOnline();
         device.await(NAME, SyncStatus.State.STORED);
-        assertUpkeepWritesNothing(device.space(NAME));
+        assertUpkeepWithoutActionsWritesNothing(device.space(NAME));
         assertUpkeepWritesNothing(device.synced(NAME));
     }
 
