@@ -44,4 +44,10 @@ public interface AnyReplica {
 
     /** What it has seen. */
     String version();
+
+    /** Adds an amount to an operation-based counter. */
+    void incrementByOperation(String counter, long amount);
+
+    /** {@return the value of an operation-based counter} */
+    long operationCounter(String name);
 }
