@@ -125,6 +125,9 @@ public final class CausalContext implements DotCover, Serializable {
      * @return the dots of both
      */
     public static CausalContext superseding(DotStore<?> observed, Dot dot) {
+        if (observed.isEmpty()) {
+            return of(dot.replica(), dot.counter());
+        }
         if (observed instanceof DotSet.One one) {
             return of(one.origin(), one.counter(), dot.replica(), dot.counter());
         }
