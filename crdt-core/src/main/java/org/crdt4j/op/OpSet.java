@@ -68,6 +68,11 @@ public abstract sealed class OpSet<E, T extends Crdt<D, SetChange<E>> & Readable
         return kernel().size();
     }
 
+    /** {@return whether the set has no elements; removed ones do not count} */
+    public boolean isEmpty() {
+        return size() == 0;
+    }
+
     /**
      * Returns the elements.
      *

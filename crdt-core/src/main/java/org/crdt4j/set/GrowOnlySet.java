@@ -90,6 +90,11 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
         return live.size();
     }
 
+    /** {@return whether the set has no elements} */
+    public boolean isEmpty() {
+        return size() == 0;
+    }
+
     @Override
     public Set<E> elements() {
         return live.view();

@@ -113,6 +113,11 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         return present.size();
     }
 
+    /** {@return whether the set has no elements; removed ones do not count} */
+    public boolean isEmpty() {
+        return size() == 0;
+    }
+
     @Override
     public Set<E> elements() {
         return present.view();
