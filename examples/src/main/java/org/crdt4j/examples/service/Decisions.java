@@ -30,6 +30,11 @@ final class Decisions {
         return add(orderKey(order), Kind.CANCELLATION, order, "", reason).kind() == Kind.CANCELLATION;
     }
 
+    /** Returns whether an order is shipped or cancelled. */
+    boolean hasEnded(String order) throws SQLException {
+        return outbox.find(orderKey(order)).isPresent();
+    }
+
     void recall(String order, String reason) throws SQLException {
         add(Letter.keyOf("recall", order), Kind.RECALL, order, "", reason);
     }

@@ -60,7 +60,8 @@ final class ServicesInBrowserTest {
             awaitSame("#feed", ".id");
             await("#feed .west .state", "came late");
             awaitLetter("#corrections li", "teapot may be missing");
-            awaitLetter("#checkout .state", "sold out, refunded");
+            // Of the two later buyers of these teapots, the one that had no parcel yet is refunded.
+            awaitLetter("view.letters.some(({ kind, order }) => kind === 'REFUND' && /-(18|22)$/.test(order))");
             awaitSame("#checkout", ".available");
             awaitSame("#checkout", ".state");
             takeScreenshots();
