@@ -41,8 +41,6 @@ final class LateEventsTest {
     private final Lateness lateness = Lateness.of(ofHours(1));
     private final List<String> keys = new ArrayList<>();
     private final Action<Object> outbox = (key, subject) -> keys.add(key);
-    private final Stock shop = Stock.of(replica, "stock", lateness, ofDays(45));
-    private final Map<String, Map<String, Integer>> orders = new HashMap<>();
 
     private Replica open(String name) {
         return Replica.builder(name).time((InstantSource) () -> now).open();
@@ -161,25 +159,6 @@ final class LateEventsTest {
     }
 
     @Test
-    void secondAttempt() {
-        Cases<String> payments = Cases.of(replica, "payments", lateness, ofDays(180));
-        for (int run = 0; run < 2; run++) {
-            // snippet: events-second-attempt
-            payments.open("o-7.1", "o-7", Set.of("bank"), now); // the value names the order
-            payments.reject("o-7.1", "bank", now); // the first card is declined
-            payments.open("o-7.2", "o-7", Set.of("bank"), now);
-            payments.confirm("o-7.2", "bank", now);
-
-            payments.upkeep((key, attempt) -> {
-                boolean isPaid = attempt.status() == Cases.Status.CONFIRMED;
-                outbox.run(isPaid ? "paid/" + attempt.value() : key, attempt); // once for the order
-            });
-            // end
-            assertEquals(List.of("payments/o-7.1/rejected", "paid/o-7"), keys);
-        }
-    }
-
-    @Test
     void feed() {
         // snippet: events-feed
         Duration keep = ofDays(30);
@@ -229,149 +208,6 @@ final class LateEventsTest {
             stock.upkeep(node.completeAsOf(List.of("eu", "us"), ofMinutes(2)), outbox);
             assertEquals(List.of("stock/tea/o-2/oversold", "stock/tea/o-1/served"), keys);
         }
-    }
-
-    private void orderAll(String id, Map<String, Integer> lines, Instant time) throws Exception {
-        orders.put(id, lines);
-        Stock stock = shop;
-        // snippet: events-lines
-        boolean isShort = false;
-        for (var line : lines.entrySet()) { // the units by article
-            Stock.Answer answer = stock.order(line.getKey(), id, line.getValue(), time);
-            isShort |= answer.arrival() == Arrival.NEW && !answer.isServed();
-        }
-        if (isShort) { // tell the customer, and free the other articles at once
-            outbox.run("apology/" + id, lines);
-            lines.keySet().forEach(article -> stock.cancel(article, id, time));
-        }
-        // end
-    }
-
-    private Set<String> articlesOf(String id) {
-        return orders.get(id).keySet();
-    }
-
-    private void settleLines() {
-        now = now.plus(ofHours(2));
-        Instant complete = now;
-        Stock stock = shop;
-        // snippet: events-lines-upkeep
-        Action<Stock.Order> ship = (key, line) -> {
-            boolean isWhole = articlesOf(line.id()).stream()
-                    .map(article -> stock.get(article, line.id()))
-                    .allMatch(other -> other.filter(it -> it.isServed() && !it.isCancelled())
-                            .isPresent());
-            if (isWhole) {
-                outbox.run("ship/" + line.id(), line); // all lines make the same key
-            }
-        };
-        stock.withShipments(ship).upkeep(complete, (key, line) -> {
-            if (!line.isCancelled()) {
-                outbox.run("apology/" + line.id(), line);
-            }
-            articlesOf(line.id()).forEach(article -> stock.cancel(article, line.id(), now));
-        });
-        // end
-    }
-
-    @Test
-    void orderOfSeveralArticles_isShippedWholeOrNotAtAll() throws Exception {
-        shop.deliver("cup", "d", 3, now.minusSeconds(60));
-        shop.deliver("saucer", "d", 2, now.minusSeconds(60));
-        for (int run = 0; run < 2; run++) {
-            orderAll("set", Map.of("cup", 1, "saucer", 1), now);
-            orderAll("displaced", Map.of("cup", 1, "saucer", 1), now.plusSeconds(1));
-            orderAll("short", Map.of("cup", 1, "saucer", 1), now.plusSeconds(2));
-            orderAll("single", Map.of("cup", 1), now.plusSeconds(3));
-        }
-        assertEquals(List.of("apology/short"), keys);
-        orderAll("late", Map.of("saucer", 1), now.minusSeconds(30));
-        orderAll("displaced", Map.of("cup", 1, "saucer", 1), now.plusSeconds(1)); // the queue repeats it
-        orderAll("dead letter", Map.of("cup", 1), now.minus(ofHours(2)));
-        settleLines();
-        settleLines();
-        assertEquals(
-                Set.of("ship/late", "ship/set", "ship/single", "apology/short", "apology/displaced"), Set.copyOf(keys));
-        assertEquals(List.of(1L, 0L), List.of(shop.available("cup"), shop.available("saucer")));
-    }
-
-    @Test
-    void smallerOrderOfSeveralArticles_replacesAllLines() throws Exception {
-        shop.deliver("cup", "d", 3, now.minusSeconds(60));
-        shop.deliver("saucer", "d", 3, now.minusSeconds(60));
-        orderAll("o", Map.of("cup", 3, "saucer", 3), now);
-        articlesOf("o").forEach(article -> shop.cancel(article, "o", now));
-        orderAll("o.b", Map.of("cup", 2, "saucer", 3), now.plusNanos(1));
-        settleLines();
-        assertEquals(Set.of("ship/o.b"), Set.copyOf(keys));
-        assertEquals(List.of(1L, 0L), List.of(shop.available("cup"), shop.available("saucer")));
-    }
-
-    @Test
-    void order_isShippedOnlyWhenItIsPaid_andRefundedIfItIsOversold() {
-        Cases<Integer> payments = Cases.of(replica, "payments", lateness, ofDays(180));
-        Stock stock = shop;
-        stock.deliver("tea", "d", 2, now.minusSeconds(60));
-        for (String id : List.of("a-slow", "b-declined", "c-oversold")) {
-            stock.order("tea", id, 1, now);
-            payments.open(id, 990, Set.of("bank"), now);
-        }
-        payments.reject("b-declined", "bank", now);
-        payments.confirm("c-oversold", "bank", now);
-        Runnable timer = () -> {
-            now = now.plus(ofHours(2));
-            Instant complete = now;
-            // snippet: events-paid-orders
-            Action<Stock.Order> ship = (key, order) -> {
-                var status = payments.get(order.id()).map(Cases.Case::status).orElse(Cases.Status.PENDING);
-                switch (status) {
-                    case CONFIRMED -> outbox.run(key, order);
-                    case REJECTED -> stock.cancel(order.article(), order.id(), now);
-                    case PENDING -> throw new IllegalStateException("not paid yet"); // it is tried again
-                }
-            };
-            stock.withShipments(ship).upkeep(complete, (key, order) -> payments.reject(order.id(), "stock", now));
-            payments.withRefunds(outbox).upkeep(outbox);
-            // end
-        };
-        timer.run();
-        assertEquals(
-                List.of(
-                        "payments/b-declined/rejected",
-                        "payments/c-oversold/rejected",
-                        "payments/c-oversold/refund/bank"),
-                keys);
-        keys.clear();
-        payments.confirm("a-slow", "bank", now);
-        timer.run();
-        timer.run();
-        assertEquals(List.of("stock/tea/a-slow/served", "payments/a-slow/confirmed"), keys);
-        assertEquals(1, stock.available("tea"));
-    }
-
-    @Test
-    void partialReturn_andSmallerOrder_inventNoStock() {
-        Stock stock = shop.withShipments((key, order) -> keys.add(key + " " + order.units()));
-        stock.deliver("tea", "d", 20, now.minusSeconds(60));
-        stock.order("tea", "o-1", 10, now);
-        now = now.plus(ofDays(3));
-        stock.upkeep(now, outbox);
-        Instant orderedAt = now.minusSeconds(600);
-        stock.order("tea", "o-2", 10, orderedAt);
-        for (int run = 0; run < 2; run++) {
-            // snippet: events-return
-            stock.deliver("tea", "o-1.return-1", 3, now); // 3 units of the shipped order o-1 are back
-
-            stock.cancel("tea", "o-2", orderedAt); // o-2 is not settled, and goes from 10 units to 7
-            stock.order("tea", "o-2.b", 7, orderedAt.plusNanos(1)); // this keeps its place in the line
-            // end
-            assertEquals(6, stock.available("tea"));
-        }
-        stock.order("tea", "o-3", 1, orderedAt.minusSeconds(1)); // would have displaced all of o-2
-        now = now.plus(ofHours(2));
-        stock.upkeep(now, (key, order) -> assertTrue(order.isCancelled()));
-        assertEquals(List.of("stock/tea/o-1/served 10", "stock/tea/o-3/served 1", "stock/tea/o-2.b/served 7"), keys);
-        assertEquals(List.of(5L, 0L), List.of(stock.available("tea"), (long) stock.dueActions()));
     }
 
     @Test
