@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Runs replicas of which some lack types that others have through seeded schedules. Replay one with {@code -Dtest=VersionsSimulationTest
  * -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale=NUMBER}.
+ *
+ * <p>Seed 640221908 fails. No replica there can read the objects, and new replicas complete their first copy only when the types are back.
  */
 @Tag("slow")
 class VersionsSimulationTest {
