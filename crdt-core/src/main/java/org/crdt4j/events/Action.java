@@ -11,7 +11,8 @@ package org.crdt4j.events;
  * on both sides of a partition, or if it takes over a minute.
  *
  * <p>New actions run before those that have failed. The next upkeep tries a failed one again. After further failures it
- * waits for 2 seconds, and twice as long each time, up to 5 minutes. Each replica counts its own failures. An upkeep
+ * waits for 2 seconds, and twice as long each time, up to 5 minutes. It does not wait if the clock has not advanced
+ * since its last attempt began, as in a test with a fixed clock. Each replica counts its own failures. An upkeep
  * returns when failures have taken a minute, and the next one goes on with the remaining actions.
  *
  * @param <T> what the action is about

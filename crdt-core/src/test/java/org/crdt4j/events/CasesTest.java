@@ -285,6 +285,37 @@ final class CasesTest {
     }
 
     @Test
+    void failedAction_isTriedByEachUpkeepWhileTheClockStands_andItsPauseDoesNotGrow() {
+        decide("p");
+        for (int upkeep = 0; upkeep < 10; upkeep++) {
+            cases.upkeep((key, payment) -> {
+                acted.add(key);
+                throw new IllegalStateException("no carrier");
+            });
+        }
+        assertEquals(10, acted.size());
+        world.pass(Duration.ofSeconds(1));
+        cases.upkeep(outbox);
+        assertEquals(1, cases.dueActions());
+        world.pass(Duration.ofSeconds(1));
+        cases.upkeep(outbox);
+        assertEquals(0, cases.dueActions());
+    }
+
+    @Test
+    void actionThatTimesOut_waits_evenIfTheNextUpkeepFollowsAtOnce() {
+        decide("p");
+        for (int upkeep = 0; upkeep < 5; upkeep++) {
+            cases.upkeep((key, payment) -> {
+                acted.add(key);
+                world.pass(Duration.ofSeconds(5));
+                throw new IllegalStateException("timeout");
+            });
+        }
+        assertEquals(2, acted.size());
+    }
+
+    @Test
     void slowFailures_doNotUseUpTheTermOfEachHolder() {
         cases.upkeep(outbox);
         for (int id = 0; id < 50; id++) {
