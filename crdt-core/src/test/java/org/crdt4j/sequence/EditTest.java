@@ -48,6 +48,48 @@ class EditTest {
         return alice.value();
     }
 
+    @ParameterizedTest
+    @CsvSource({"replace", "undo"})
+    void paragraphThatWasTypedAgain_getsTheChangeOfAnOlderForm(String way) {
+        String paragraph =
+                "Our train leaves at nine from platform four. Everyone carries their own ticket and some lunch.";
+        String shown = "Trip\n" + paragraph + "\nBye\n";
+        alice.append(shown);
+        if (way.equals("replace")) {
+            alice.replace(5, 5 + paragraph.length(), paragraph.replace("nine", "8:30"));
+        } else {
+            History history = new History();
+            alice.edit(shown, shown.replace("nine", "8:30"));
+            alice.recordIn(history, () -> alice.delete(5, 5 + paragraph.length()));
+            alice.undo(history);
+        }
+        alice.edit(shown, shown.replace("lunch", "water"));
+
+        assertEquals(shown.replace("nine", "8:30").replace("lunch", "water"), alice.value());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Lock the gate water all plants|feed both cats|",
+        "Lock the gate|water all plants feed both cats|",
+        "Lock the gate water|all plants feed|both cats|"
+    })
+    void lineThatWasOnlyJoinedOrWrapped_isDeletedByAnOlderForm(String wrapped) {
+        String shown = "Lock the gate\nwater all plants\nfeed both cats\n";
+        alice.append(shown);
+        alice.edit(shown, wrapped.replace('|', '\n'));
+        alice.edit(shown, "Lock the gate\nfeed both cats\n");
+
+        assertEquals("Lock the gate feed both cats ", alice.value().replaceAll("\\s+", " "));
+    }
+
+    @Test
+    void wrappingAfterASentenceThatAnotherUserDeletes_leavesNoFullStop() {
+        String text = merged("Lock up. Go home. Sleep well.", "Lock up. Go home.\nSleep well.", "Lock up. Sleep well.");
+
+        assertEquals("Lock up. Sleep well.", text.replaceAll("\\s+", " "));
+    }
+
     @Test
     void twoFormsThatTypeAtOnePlace_areNotMixed() {
         String first = "hello all";
