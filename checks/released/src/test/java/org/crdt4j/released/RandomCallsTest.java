@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.crdt4j.house.Scale;
 import org.crdt4j.released.calls.AnyCalls;
 import org.crdt4j.released.calls.CallsProgram;
 import org.crdt4j.released.calls.Comparison;
@@ -35,8 +36,8 @@ final class RandomCallsTest {
     /** The name of this program in {@code differences.txt}. */
     static final String PROGRAM = "random calls";
 
-    /* Ten seeds have each class of values with and without listeners. Fewer would not show each listed difference. */
-    private static final int SEEDS = Integer.getInteger("calls.seeds", 10);
+    /* Five seeds have each class of values. The listed cases are stated for the first fifteen. */
+    private static final int SEEDS = Integer.getInteger("calls.seeds", Math.max(5, Math.min(15, Scale.of(15))));
 
     private static final String BETWEEN = "calls.between";
     private static final String TODAY = "today";

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.Crdt;
 import org.crdt4j.document.Kind;
 import org.crdt4j.events.Action;
 import org.crdt4j.log.Reservation;
@@ -104,12 +105,12 @@ final class Arguments {
         String name = method.getName();
         Object form = forms.get(Math.max(0, forms.size() - 1 - dice.below(4)));
         if (name.equals("edit") && types.length == 2 && types[0] == String.class) {
-            String text = form instanceof String shown ? shown : target.toString();
+            String text = form instanceof String shown ? shown : textOf(target);
             return new Object[] {text, Prose.edited(text, dice)};
         } else if (name.equals("edit") && form instanceof List<?> list && types[0] == List.class) {
             return new Object[] {list, dice.edited(list)};
         } else if (name.equals("replace") && types.length == 3 && form instanceof String && !dice.oneIn(4)) {
-            return Prose.retypedLine(target.toString(), dice);
+            return Prose.retypedLine(textOf(target), dice);
         } else if (name.equals("write") && form instanceof Job job && types[0] == Record.class) {
             return types.length == 1 ? new Object[] {job.edited(dice)} : new Object[] {job, job.edited(dice)};
         }
@@ -125,6 +126,10 @@ final class Arguments {
             }
         }
         return arguments;
+    }
+
+    private static String textOf(Object target) {
+        return String.valueOf(target instanceof Crdt<?, ?> plain ? plain.value() : target);
     }
 
     private Object draw(Class<?> type, Type generic) {

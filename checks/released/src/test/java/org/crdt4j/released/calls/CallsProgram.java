@@ -53,6 +53,7 @@ public final class CallsProgram implements AnyCalls {
         subjects.put("plain record", subjects.get("plain Document"));
         subjects.put("handle form", subjects.get("handle text"));
         subjects.put("plain form", subjects.get("plain Text"));
+        subjects.put("handle actions", subjects.get("handle Cases"));
         return List.copyOf(subjects.keySet());
     }
 

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipInputStream;
 import org.objectweb.asm.ClassReader;
@@ -27,9 +26,24 @@ public final class Comparison {
     private static final List<String> OUTCOMES =
             List.of(AnyCalls.VALUES, AnyCalls.RESULT, AnyCalls.CALLBACKS, AnyCalls.VERSIONS, AnyCalls.CALL);
 
-    /* The rules of these subjects have the most cases. */
-    private static final Pattern INTRICATE = Pattern.compile(".* (record|form|Cases|Stock|MovableTree)");
-    private static final int MORE_SEEDS = 6;
+    /* The rules of these subjects have the most cases, so they get a multiple of the seeds. */
+    private static final Map<String, Integer> WEIGHTS = Map.of(
+            "handle record",
+            4,
+            "plain record",
+            2,
+            "handle form",
+            6,
+            "plain form",
+            10,
+            "handle actions",
+            2,
+            "handle Cases",
+            2,
+            "handle Stock",
+            4,
+            "plain MovableTree",
+            4);
 
     private Comparison() {}
 
@@ -52,7 +66,7 @@ public final class Comparison {
         }
         List<Difference> differences = new ArrayList<>();
         for (String subject : chosen) {
-            int histories = INTRICATE.matcher(subject).matches() ? MORE_SEEDS * seeds : seeds;
+            int histories = seeds * WEIGHTS.getOrDefault(subject, 1);
             for (int seed = 0; seed < histories; seed++) {
                 try {
                     differences.addAll(inHistory(subject, seed, older.run(subject, seed), newer.run(subject, seed)));

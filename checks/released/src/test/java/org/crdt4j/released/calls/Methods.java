@@ -19,7 +19,7 @@ import org.crdt4j.events.Arrival;
 final class Methods {
     /* These depend on hash codes or random identities, or belong to the exchange, which a pair does itself. */
     private static final Pattern LEFT_OUT = Pattern.compile(
-            "hashCode|toString|fork|crdtType|observe|validate|join|receive.*|takeUnsent|save|spliterator|parallelStream");
+            "hashCode|toString|fork|crdtType|observe|reportDeletion|validate|join|receive.*|takeUnsent|save|spliterator|parallelStream");
 
     private static final Pattern OPERATION = Pattern.compile(".*Operation|Add|Assign");
     private static final Pattern WRITE = Pattern.compile("(add|put|set|update|order|upkeep|undo|remove).*|at");

@@ -10,9 +10,9 @@ final class Prose {
             List.of("a", "b", " ", "\n", "tea\n", "buy milk\n", "call Ann today", "\uD83D\uDE00");
 
     static final String START = """
-            Lock the gate.
+            Lock the gate
             Water all plants
-            Our train leaves at nine from platform four. Everyone carries their own ticket, some lunch and warm clothes.
+            Our train leaves at nine from platform four. Everyone carries their own ticket, some lunch and warm clothes
             Feed both cats
             """;
 
@@ -20,10 +20,10 @@ final class Prose {
 
     /** Deletes or adds a line, joins or wraps lines, or changes a word. */
     static String edited(String text, Dice dice) {
-        return switch (dice.below(7)) {
-            case 0 -> replaceOne(text, ".+\n", "", dice);
+        return switch (dice.below(9)) {
+            case 0, 5 -> replaceOne(text, ".+\n", "", dice);
             case 1 -> replaceOne(text, "(?m)^|\\z", "Order " + word(dice) + "\n", dice);
-            case 2 -> replaceOne(text, "\n(?=.)", " ", dice);
+            case 2, 6 -> replaceOne(text, "\n(?=.)", " ", dice);
             case 3 -> replaceOne(text, dice.oneIn(2) ? " " : "(?<=\\.) ", "\n", dice);
             case 4 -> replaceOne(text, "(?<=\\w)", dice.key(26), dice);
             default -> reworded(text, dice);

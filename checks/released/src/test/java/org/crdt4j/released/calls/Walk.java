@@ -25,6 +25,7 @@ final class Walk {
 
     private final boolean isRecord;
     private final boolean isForm;
+    private final boolean isActions;
     private final Pair pair;
     private final Dice dice;
     private final List<Caller> callers = new ArrayList<>();
@@ -34,6 +35,7 @@ final class Walk {
     Walk(String subject, Pair pair, Dice dice, Methods methods) {
         isRecord = subject.endsWith(" record");
         isForm = subject.endsWith(" form");
+        isActions = subject.endsWith(" actions");
         this.pair = pair;
         this.dice = dice;
         for (int side = 0; side < 2; side++) {
@@ -92,10 +94,12 @@ final class Walk {
         return Shown.of(result);
     }
 
-    /* Records and forms need several related calls in a row, which are too rare among all methods of a document or a text. */
+    /* Records, forms and actions need several related calls in a row, which are too rare among all methods of their objects. */
     private boolean suits(Method method) {
         List<Class<?>> types = List.of(method.getParameterTypes());
-        if (isRecord) {
+        if (isActions) {
+            return method.getName().matches("open|confirm|reject|upkeep|dueActions");
+        } else if (isRecord) {
             return types.contains(Record.class)
                     || types.contains(Class.class)
                     || method.getName().matches("clear|exists");
