@@ -36,8 +36,11 @@ final class RandomCallsTest {
     /** The name of this program in {@code differences.txt}. */
     static final String PROGRAM = "random calls";
 
+    private static final int ALL_SEEDS = 15;
+
     /* Five seeds have each class of values. The listed cases are stated for the first fifteen. */
-    private static final int SEEDS = Integer.getInteger("calls.seeds", Math.max(5, Math.min(15, Scale.of(15))));
+    private static final int SEEDS =
+            Integer.getInteger("calls.seeds", Math.max(5, Math.min(ALL_SEEDS, Scale.of(ALL_SEEDS))));
 
     private static final String BETWEEN = "calls.between";
     private static final String TODAY = "today";
@@ -51,7 +54,7 @@ final class RandomCallsTest {
     @MethodSource("releases")
     @DisabledIfSystemProperty(named = BETWEEN, matches = ALL)
     void today_differsOnlyInTheListedCases(ReleasedVersion release) throws IOException {
-        assertCovered(between(release.toString(), TODAY, ALL), SameBehaviourTest.listedFor(release, PROGRAM));
+        assertCovered(between(release.toString(), TODAY, ALL, SEEDS), SameBehaviourTest.listedFor(release, PROGRAM));
     }
 
     /** Without the property, this compares the newest release with itself. */
@@ -62,14 +65,14 @@ final class RandomCallsTest {
         String[] versions = System.getProperty(BETWEEN, newest + "," + newest).split(",", -1);
         assertEquals(2, versions.length, BETWEEN + " needs two versions, such as 0.8.0,0.9.0");
 
-        assertCovered(between(versions[0], versions[1], System.getProperty("calls.subjects", ALL)), Set.of());
+        assertCovered(between(versions[0], versions[1], System.getProperty("calls.subjects", ALL), SEEDS), Set.of());
     }
 
     @Test
     @Tag("long")
     @DisabledIfSystemProperty(named = BETWEEN, matches = ALL)
     void knownRegressions_areReported() throws IOException {
-        List<Difference> found = between("0.8.0", "0.9.0", "handle (record|map)");
+        List<Difference> found = between("0.8.0", "0.9.0", "handle (record|map)", ALL_SEEDS);
 
         assertTrue(
                 found.stream()
@@ -113,13 +116,13 @@ final class RandomCallsTest {
     }
 
     /* The failing actions would fill the log with their stack traces. */
-    private static List<Difference> between(String older, String newer, String subjects) throws IOException {
+    private static List<Difference> between(String older, String newer, String subjects, int seeds) throws IOException {
         Logger log = Logger.getLogger("org.crdt4j");
         Level level = log.getLevel();
         log.setLevel(Level.OFF);
         try {
             return Comparison.between(
-                    start(older), start(newer), Path.of("api", older, "crdt-core.jar"), subjects, SEEDS);
+                    start(older), start(newer), Path.of("api", older, "crdt-core.jar"), subjects, seeds);
         } finally {
             log.setLevel(level);
         }
