@@ -20,6 +20,8 @@ enum PagePart {
     SERVICE(Section.SERVICE),
     EVENTS(Section.EVENTS),
     UPKEEP(Section.UPKEEP),
+    CHECKOUT(Section.CHECKOUT),
+    RESTART(Section.RESTART),
     DOCUMENTS(Section.DOCUMENTS),
     UPDATES(Section.UPDATES, Section.TEXT),
     OBJECTS(Section.OBJECTS, Section.STORAGE),
@@ -57,7 +59,18 @@ enum PagePart {
     /** Returns whether a run without {@code --only} measures it. Such a run keeps the stored figures of the other parts. */
     boolean isMeasuredByDefault() {
         return switch (this) {
-            case OPERATIONS, MEMORY, PLAIN, SERVICE, EVENTS, UPKEEP, DOCUMENTS, WRITES, CONFIRMED, KEYSTROKES -> false;
+            case OPERATIONS,
+                    MEMORY,
+                    PLAIN,
+                    SERVICE,
+                    EVENTS,
+                    UPKEEP,
+                    CHECKOUT,
+                    RESTART,
+                    DOCUMENTS,
+                    WRITES,
+                    CONFIRMED,
+                    KEYSTROKES -> false;
             case UPDATES, OBJECTS, NODES, LIBRARIES, CACHE, SPACES, CLIENTS, EDITORS -> true;
         };
     }
@@ -93,6 +106,8 @@ enum PagePart {
             case OPERATIONS -> List.of(Probe.MESSAGES);
             case MEMORY -> List.of(Probe.ELEMENTS);
             case UPKEEP -> List.of(Probe.UPKEEP);
+            case CHECKOUT -> List.of(Probe.checkout(1_000), Probe.checkout(10_000));
+            case RESTART -> List.of(Probe.restart(1_000), Probe.restart(10_000));
             case DOCUMENTS -> List.of(Probe.DOCUMENTS);
             case WRITES -> List.of(Probe.WRITES);
             case CONFIRMED -> List.of(Probe.CONFIRMED);

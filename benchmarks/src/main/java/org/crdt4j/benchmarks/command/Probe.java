@@ -4,6 +4,8 @@ package org.crdt4j.benchmarks.command;
 import java.util.List;
 import java.util.stream.Stream;
 import org.crdt4j.benchmarks.change.ChangeProbe;
+import org.crdt4j.benchmarks.checkout.CheckoutProbe;
+import org.crdt4j.benchmarks.checkout.RestartProbe;
 import org.crdt4j.benchmarks.curve.HeapProbe;
 import org.crdt4j.benchmarks.delivery.BufferProbe;
 import org.crdt4j.benchmarks.documents.DocumentsProbe;
@@ -105,6 +107,20 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     Probe briefly(double newSeconds) {
         List<String> all = Stream.concat(arguments.stream(), Stream.of("brief")).toList();
         return new Probe(title, main, all, newSeconds, heapMiB);
+    }
+
+    /** The heap and the disk of a checkout. */
+    static Probe checkout(int ordersADay) {
+        return new Probe("a checkout", CheckoutProbe.class.getName(), List.of("" + ordersADay), ordersADay / 50.0);
+    }
+
+    /** The restart of the checkout that {@link #checkout} has left. */
+    static Probe restart(int ordersADay) {
+        return new Probe(
+                "the restart of what the part checkout has stored",
+                RestartProbe.class.getName(),
+                List.of("" + ordersADay),
+                ordersADay / 300.0);
     }
 
     /** Some workloads of clients. */

@@ -3,6 +3,7 @@ package org.crdt4j.benchmarks.report;
 
 import static org.crdt4j.benchmarks.report.Section.CACHE;
 import static org.crdt4j.benchmarks.report.Section.CHANGES;
+import static org.crdt4j.benchmarks.report.Section.CHECKOUT;
 import static org.crdt4j.benchmarks.report.Section.CLIENTS;
 import static org.crdt4j.benchmarks.report.Section.CLUSTER;
 import static org.crdt4j.benchmarks.report.Section.CONFIRMED;
@@ -19,6 +20,7 @@ import static org.crdt4j.benchmarks.report.Section.OPERATIONS;
 import static org.crdt4j.benchmarks.report.Section.PAIR;
 import static org.crdt4j.benchmarks.report.Section.PLAIN;
 import static org.crdt4j.benchmarks.report.Section.REPLICAS;
+import static org.crdt4j.benchmarks.report.Section.RESTART;
 import static org.crdt4j.benchmarks.report.Section.SERVICE;
 import static org.crdt4j.benchmarks.report.Section.SIMULATED;
 import static org.crdt4j.benchmarks.report.Section.SPACES;
@@ -348,6 +350,13 @@ public enum Measure {
     FLEET_UPKEEP_GARBAGE(UPKEEP, "upkeep", "bytes that this upkeep allocates", "fleet-upkeep-garbage"),
     FEED_FIRST_PAGE(UPKEEP, "upkeep", "the first page of N posts", "feed-first-page"),
     FEED_FIRST_PAGE_GARBAGE(UPKEEP, "upkeep", "bytes that this page allocates", "feed-first-page-garbage"),
+
+    CHECKOUT_HEAP(CHECKOUT, "checkout", "live heap", "checkout-heap"),
+    CHECKOUT_ORDER_HEAP(CHECKOUT, "checkout", "the same for each kept order", "checkout-order-heap"),
+    CHECKOUT_RESTARTED_HEAP(RESTART, "restart", "live heap after a restart", "checkout-restarted-heap"),
+    CHECKOUT_SNAPSHOT(CHECKOUT, "checkout", "a snapshot on the disk", "checkout-snapshot"),
+    CHECKOUT_DISK(CHECKOUT, "checkout", "the directory at its largest", "checkout-disk"),
+    CHECKOUT_RESTART(RESTART, "restart", "a restart, with the first upkeep", "checkout-restart"),
 
     WRITE_COST(WRITES, "writes", "processor time of a put", "write-cost"),
     WRITE_COST_STORED(WRITES, "writes", "the same with PROCESS_CRASH", "write-cost-stored"),

@@ -51,6 +51,10 @@ public enum Section {
     EVENTS(Kind.PAGE, "An event among N live entries"),
     /** The calls of those classes that look at all entries. */
     UPKEEP(Kind.PAGE, "The upkeep and the first read of N entries"),
+    /** The checkout of the examples. */
+    CHECKOUT(Kind.PAGE, "A checkout with N orders a day"),
+    /** The restart of that checkout. */
+    RESTART(Kind.PAGE, "The restart of a checkout with N orders a day"),
     /** The processor time of a write at two nodes together. */
     WRITES(Kind.PAGE, "One of N writes a second, at both nodes"),
     /** Texts and trees beside those of Loro and Yjs. */

@@ -123,6 +123,8 @@ class PlanTest {
                             && part != PagePart.CONFIRMED
                             && part != PagePart.OPERATIONS
                             && part != PagePart.MEMORY
+                            && part != PagePart.CHECKOUT
+                            && part != PagePart.RESTART
                             && part != PagePart.PLAIN
                             && part != PagePart.EVENTS
                             && part != PagePart.UPKEEP
