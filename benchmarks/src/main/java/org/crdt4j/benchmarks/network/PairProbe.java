@@ -25,7 +25,7 @@ public final class PairProbe {
     /** Runs the program. Arguments: the file to write, and optionally {@code brief} for a short run without encryption. */
     public static void main(String[] arguments) throws IOException {
         JsonArray entries = arguments.length > 1
-                ? measure(List.of(Protection.PLAIN), ROUNDS, UPDATES / 2, UPDATES_A_SECOND)
+                ? measure(List.of(Protection.PLAIN), 1, UPDATES / 2, UPDATES_A_SECOND)
                 : measure(ROUNDS, UPDATES, UPDATES_A_SECOND * SECONDS);
         Files.writeString(Path.of(arguments[0]), new Gson().toJson(entries));
     }
