@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.released;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -84,11 +85,25 @@ public enum ReleasedVersion {
         return name().substring(1).replace('_', '.');
     }
 
-    private URL[] classPath(Class<?> program) {
+    /** {@return the jars of this release} */
+    public List<Path> jars() {
         try (Stream<Path> jars = Files.list(releases().resolve(toString()))) {
+            return jars.sorted().toList();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /* A module's program uses shared test code, and a shared program loads a module's workloads by their names. */
+    private URL[] classPath(Class<?> program) {
+        List<Path> entries = new ArrayList<>(jars());
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> entry.matches(".*(test-classes.?|-tests\\.jar)"))
+                .forEach(entry -> entries.add(Path.of(entry)));
+        try {
             List<URL> classes = new ArrayList<>();
-            for (Path jar : jars.sorted().toList()) {
-                classes.add(jar.toUri().toURL());
+            for (Path entry : entries) {
+                classes.add(entry.toUri().toURL());
             }
             classes.add(program.getProtectionDomain().getCodeSource().getLocation());
             return classes.toArray(URL[]::new);

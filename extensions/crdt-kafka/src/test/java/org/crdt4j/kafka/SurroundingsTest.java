@@ -250,6 +250,7 @@ final class SurroundingsTest {
     @Test
     void modulePath_works() throws Exception {
         String modules = classPath()
+                .filter(entry -> !entry.endsWith("-tests.jar"))
                 .filter(entry -> entry.replace('\\', '/')
                         .matches(".*/crdt-(core|spaces|kafka)(/target/classes|-[^/]*\\.jar)"
                                 + "|.*/(kryo5|kafka-clients|slf4j-api|lz4-java)-[^/]*\\.jar"))

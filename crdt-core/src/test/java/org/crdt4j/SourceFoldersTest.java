@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An IDE gives a source folder to only one module. CONTRIBUTING.md explains the exceptions. */
+@Tag("slow")
+final class SourceFoldersTest {
+    private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
+    private static final Pattern SOURCE = Pattern.compile(
+            "<(?:source|sourceDir|sourceDirectory|testSourceDirectory)>(?:\\$\\{project.basedir}/)?(.+?)<");
+
+    @Test
+    void modules_compileOnlyTheirOwnFolders() throws IOException {
+        Set<String> foreign = new TreeSet<>();
+        try (Stream<Path> folders = Files.walk(REPOSITORY, 2)) {
+            for (Path module : folders.toList()) {
+                Path pom = module.resolve("pom.xml");
+                if (Files.isRegularFile(pom)) {
+                    SOURCE.matcher(Files.readString(pom))
+                            .results()
+                            .map(match -> match.group(1))
+                            .filter(folder -> !folder.startsWith("src/"))
+                            .forEach(folder -> foreign.add(module.getFileName() + ": " + folder));
+                }
+            }
+        }
+        assertEquals(
+                Set.of(
+                        "crdt-core: ../tools/crdt-testkit/src/main/java",
+                        "spring-boot-3: ../../extensions/crdt4j-spring-boot-starter/src/test-support/java",
+                        "spring-boot-3: ../../extensions/crdt4j-spring-boot-starter/src/test/java",
+                        "spring-boot-3: ../spring-jpa/src/test/java"),
+                foreign);
+    }
+}
