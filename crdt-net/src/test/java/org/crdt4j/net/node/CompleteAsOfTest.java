@@ -23,6 +23,7 @@ import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

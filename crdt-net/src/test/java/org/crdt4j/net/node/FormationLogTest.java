@@ -21,6 +21,7 @@ import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.SecretTransport;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

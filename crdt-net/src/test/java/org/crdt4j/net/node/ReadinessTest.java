@@ -25,6 +25,7 @@ import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

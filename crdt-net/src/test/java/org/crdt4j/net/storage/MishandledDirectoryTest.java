@@ -11,9 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import org.crdt4j.net.node.CapturedLog;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.testing.Await;
+import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -109,10 +109,8 @@ final class MishandledDirectoryTest {
             assertEquals('r', parent.getInputStream().read());
             ProcessHandle holder = parent.children().findFirst().orElseThrow();
             holder.destroyForcibly();
-            while (!Files.readString(Path.of("/proc/" + holder.pid() + "/status"))
-                    .matches("(?s).*State:\tZ.*Threads:\t1\n.*")) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Path status = Path.of("/proc/" + holder.pid() + "/status");
+            Await.until("the process is a zombie", () -> Files.readString(status).matches("(?s).*State:\tZ.*Threads:\t1\n.*"));
             try (Replica replica = open()) {
                 assertTrue(replica.isOpen());
             }

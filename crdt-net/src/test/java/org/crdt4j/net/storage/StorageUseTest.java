@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.testing.Jvm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -249,16 +250,7 @@ final class StorageUseTest {
 
     @Test
     void directory_staysLocked_whenItsFilesAreReadMeanwhile() throws IOException, InterruptedException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process holder = new ProcessBuilder(
-                        java,
-                        "-Dkryo.unsafe=false",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        HoldingProcess.class.getName(),
-                        directory.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        Process holder = Jvm.of(HoldingProcess.class).process(directory.toString()).start();
         try {
             assertEquals('r', holder.getInputStream().read(), "it has the storage open, and has read all files in it");
             IllegalStateException refusal =

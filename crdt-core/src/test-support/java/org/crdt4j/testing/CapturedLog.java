@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.net.node;
+package org.crdt4j.testing;
 
 import java.text.MessageFormat;
 import java.util.ArrayList;
@@ -9,18 +9,23 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /** Captures what the library logs at level INFO and above, until it is closed. */
 public final class CapturedLog extends Handler implements AutoCloseable {
-    /* Each logger by itself, because other tests may have detached them from their parent. */
-    private static final List<Logger> LOGGERS =
-            List.of(Logger.getLogger("org.crdt4j.net"), Logger.getLogger("org.crdt4j.replica"));
-
+    private final List<Logger> loggers;
     private final List<String> lines = new ArrayList<>();
     private final List<Level> levels = new ArrayList<>();
 
+    /** Captures the logs of nodes and replicas. */
     public CapturedLog() {
-        for (Logger logger : LOGGERS) {
+        this("org.crdt4j.net", "org.crdt4j.replica");
+    }
+
+    /** Captures the named loggers. Name each one, because other tests may have detached it from its parent. */
+    public CapturedLog(String... names) {
+        loggers = Stream.of(names).map(Logger::getLogger).toList();
+        for (Logger logger : loggers) {
             levels.add(logger.getLevel());
             logger.setLevel(Level.INFO);
             logger.addHandler(this);
@@ -44,7 +49,7 @@ public final class CapturedLog extends Handler implements AutoCloseable {
     }
 
     /** Waits for such a line; returns false after a generous time. */
-    synchronized boolean await(String... words) throws InterruptedException {
+    public synchronized boolean await(String... words) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         while (with(words).isEmpty() && System.nanoTime() < deadline) {
             wait(Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));
@@ -62,9 +67,9 @@ public final class CapturedLog extends Handler implements AutoCloseable {
 
     @Override
     public void close() {
-        for (int i = 0; i < LOGGERS.size(); i++) {
-            LOGGERS.get(i).removeHandler(this);
-            LOGGERS.get(i).setLevel(levels.get(i));
+        for (int i = 0; i < loggers.size(); i++) {
+            loggers.get(i).removeHandler(this);
+            loggers.get(i).setLevel(levels.get(i));
         }
     }
 }

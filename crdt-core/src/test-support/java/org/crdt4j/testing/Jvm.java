@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.testing;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Prepares a process that runs a class with the JDK and the class path of the test. */
+public final class Jvm {
+    private final Class<?> main;
+    private final List<String> classPath = new ArrayList<>(List.of(System.getProperty("java.class.path")));
+    private final List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-Dkryo.unsafe=false"));
+
+    private Jvm(Class<?> main) {
+        this.main = main;
+    }
+
+    /** Names the class with the method {@code main}. */
+    public static Jvm of(Class<?> main) {
+        return new Jvm(main);
+    }
+
+    /** Adds options of the JVM, such as {@code -Xmx64m}. */
+    public Jvm options(String... more) {
+        options.addAll(List.of(more));
+        return this;
+    }
+
+    /** Puts jars, such as those of a release, at the start of the class path. */
+    public Jvm preferring(List<Path> jars) {
+        classPath.addAll(0, jars.stream().map(Path::toString).toList());
+        return this;
+    }
+
+    /** Returns a builder whose process writes its errors to those of the test. The caller starts and ends the process. */
+    public ProcessBuilder process(String... arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(options);
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+    }
+}
