@@ -24,6 +24,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Jvm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -255,7 +256,9 @@ final class StorageUseTest {
             assertEquals('r', holder.getInputStream().read(), "it has the storage open, and has read all files in it");
             IllegalStateException refusal =
                     assertThrows(IllegalStateException.class, () -> DurableStorage.open(directory));
-            assertTrue(refusal.getMessage().contains("in use by process " + holder.pid()), refusal::getMessage);
+            // Reading the file has released a POSIX lock, so the text names the holder. Windows keeps its lock.
+            String byWhom = OS.WINDOWS.isCurrentOs() ? "another process" : "process " + holder.pid();
+            assertTrue(refusal.getMessage().contains("in use by " + byWhom), refusal::getMessage);
         } finally {
             holder.destroyForcibly().waitFor();
         }
