@@ -105,7 +105,7 @@ final class MainTest {
     void helpOnACommand_explainsEachOfItsOptions(String command) {
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.add("--help");
-        String text = help(words.toArray(new String[0]));
+        String text = help(words.toArray(new String[0])).replace(System.lineSeparator(), "\n");
         String usage = text.lines().findFirst().orElseThrow();
         assertTrue(usage.startsWith("usage: crdt " + command + " "), usage);
         String details = text.substring(text.indexOf("\n\n"));

@@ -26,6 +26,8 @@ import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was acknowledged is there again, or the damage is named; nothing goes missing in silence. */
@@ -150,6 +152,7 @@ final class DurableStorageTest {
 
     /* File systems give the number of a deleted directory to a later one, as if it had been moved there and emptied. */
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot move a directory that has an open file")
     void numberOfADeletedDirectory_doesNotBlockANewOne_thatOfAMovedOneDoes() throws IOException {
         DurableStorage lost = DurableStorage.open(Files.createDirectory(directory.resolve("old")));
         Path moved = Files.move(directory.resolve("old"), directory.resolve("new"));

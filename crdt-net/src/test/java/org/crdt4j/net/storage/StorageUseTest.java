@@ -24,6 +24,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Jvm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -271,6 +272,7 @@ final class StorageUseTest {
 
     /* many file systems give the next directory the number of the deleted one */
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot move a directory that has an open file")
     void copyWithTheNumberOfADirectoryThatWasDeletedInUse_isNotInUse() throws IOException {
         Path deleted = Files.createDirectory(directory.resolve("deleted"));
         Object number = numberOf(deleted);

@@ -28,7 +28,7 @@ class ProgressTest {
         }
         progress.clear();
         assertEquals(11, shown().lines().count(), shown());
-        assertFalse(shown().contains("\r"), shown());
+        assertFalse(shown().replace(System.lineSeparator(), "").contains("\r"), shown());
         assertTrue(shown().startsWith("  0 %  selling" + System.lineSeparator()), shown());
         assertTrue(shown().endsWith("100 %  selling" + System.lineSeparator()), shown());
     }
