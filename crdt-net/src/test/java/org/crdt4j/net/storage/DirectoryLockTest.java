@@ -86,7 +86,11 @@ final class DirectoryLockTest {
     }
 
     private Process start(List<Path> jars) throws IOException {
-        Process process = Jvm.of(OpeningProcess.class).options("-Xmx64m").preferring(jars).process(directory.toString()).start();
+        Process process = Jvm.of(OpeningProcess.class)
+                .options("-Xmx64m")
+                .preferring(jars)
+                .process(directory.toString())
+                .start();
         processes.add(process);
         return process;
     }

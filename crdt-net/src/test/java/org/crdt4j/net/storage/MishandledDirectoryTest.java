@@ -110,7 +110,9 @@ final class MishandledDirectoryTest {
             ProcessHandle holder = parent.children().findFirst().orElseThrow();
             holder.destroyForcibly();
             Path status = Path.of("/proc/" + holder.pid() + "/status");
-            Await.until("the process is a zombie", () -> Files.readString(status).matches("(?s).*State:\tZ.*Threads:\t1\n.*"));
+            Await.until(
+                    "the process is a zombie",
+                    () -> Files.readString(status).matches("(?s).*State:\tZ.*Threads:\t1\n.*"));
             try (Replica replica = open()) {
                 assertTrue(replica.isOpen());
             }

@@ -11,7 +11,8 @@ final class OpeningProcess {
     private OpeningProcess() {}
 
     public static void main(String[] arguments) throws IOException {
-        System.out.println(DurableStorage.class.getProtectionDomain().getCodeSource().getLocation());
+        System.out.println(
+                DurableStorage.class.getProtectionDomain().getCodeSource().getLocation());
         try {
             DurableStorage storage = DurableStorage.open(Path.of(arguments[0]));
             System.out.println("open");

@@ -252,7 +252,8 @@ final class StorageUseTest {
 
     @Test
     void directory_staysLocked_whenItsFilesAreReadMeanwhile() throws IOException, InterruptedException {
-        Process holder = Jvm.of(HoldingProcess.class).process(directory.toString()).start();
+        Process holder =
+                Jvm.of(HoldingProcess.class).process(directory.toString()).start();
         try {
             assertEquals('r', holder.getInputStream().read(), "it has the storage open, and has read all files in it");
             IllegalStateException refusal =
