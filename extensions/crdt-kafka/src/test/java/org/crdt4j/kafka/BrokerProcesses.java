@@ -92,6 +92,7 @@ final class BrokerProcesses implements AutoCloseable {
         processes[broker] = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx400m",
+                        "-Duser.language=en", // the broker does not start in a Turkish locale
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-cp",

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -44,6 +45,7 @@ public final class LocalBroker implements AutoCloseable {
      * @throws IOException if its data cannot be written
      */
     public LocalBroker(Map<String, String> more) throws IOException {
+        replaceTurkishLocale();
         String controller = "127.0.0.1:" + freePort();
         String log = log().toString();
         String listeners = "PLAINTEXT://" + address + ",CONTROLLER://" + controller;
@@ -93,6 +95,14 @@ public final class LocalBroker implements AutoCloseable {
                 Socket client = new Socket(loopback, door.getLocalPort())) {
             door.accept().close(); // it lingers at the end that closes first
             return client.getPort();
+        }
+    }
+
+    /* The broker finds the constant for its protocol "classic" by the upper case of the default locale, and accepts no other
+     * spelling. It reads its settings again while it runs, so the locale cannot be restored. */
+    private static void replaceTurkishLocale() {
+        if (!"i".toUpperCase(Locale.getDefault()).equals("I")) {
+            Locale.setDefault(Locale.ROOT);
         }
     }
 
