@@ -336,7 +336,8 @@ class ShellTest {
         assertEquals(1, run("counter stock inc\ndance\ncounter stock inc\nget stock\n", "--name", "us"));
         assertEquals("", out.toString());
         assertTrue(
-                err.toString().endsWith("crdt: line 2: unknown command dance; type help for a list" + System.lineSeparator()),
+                err.toString()
+                        .endsWith("crdt: line 2: unknown command dance; type help for a list" + System.lineSeparator()),
                 err.toString());
     }
 
