@@ -146,6 +146,26 @@ final class ShoppingListTest {
         }
     }
 
+    /** Without this plugin, Maven 3.8 takes Surefire 2.12.4, which runs no property of jqwik and reports success. */
+    @Test
+    void buildFile_namesTheSurefireThatRunsJqwikInThisBuild() throws IOException {
+        String page = Files.readString(REPOSITORY.resolve("docs/tutorial.md"));
+        String ownTypes = Files.readString(REPOSITORY.resolve("docs/guide/own-types.md"));
+        String build = Files.readString(REPOSITORY.resolve("pom.xml"));
+        String plugins = between(page, "<plugins>", "</plugins>");
+        assertTrue(plugins.contains("maven-surefire-plugin"), "the POM of the tutorial names no Surefire");
+        assertEquals(
+                between(build, "<maven-surefire-plugin.version>", "</"), versionOf(plugins, "maven-surefire-plugin"));
+        assertEquals(between(build, "<jqwik.version>", "</"), versionOf(ownTypes, "jqwik"));
+    }
+
+    @Test
+    void buildFile_startsTheProgramInItsPackage() throws IOException {
+        String page = Files.readString(REPOSITORY.resolve("docs/tutorial.md"));
+        String mainClass = between(page, "<exec.mainClass>", "</").replace("${app}", between(page, "<app>", "</"));
+        assertEquals(ShoppingList.class.getName(), mainClass);
+    }
+
     private static String versionOf(String page, String artifact) {
         return between(page.substring(page.indexOf("<artifactId>" + artifact + "<")), "<version>", "</");
     }
