@@ -2,6 +2,8 @@
 package org.crdt4j.examples.snippets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +12,7 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +23,7 @@ import net.jqwik.api.Property;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.counter.GrowOnlyCounter;
 import org.crdt4j.counter.PnCounter;
+import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.replica.Replica;
@@ -49,6 +53,46 @@ final class EmbeddingTest {
         codec.mergeInto(madrid, oneChange);
         // end
         assertEquals(Set.of("tea", "salt"), madrid.value());
+    }
+
+    @Test
+    void deltas_areAppliedWithoutACodec() {
+        var dublin = new AddWinsSet<String>();
+        var madrid = dublin.fork();
+        dublin.add("tea");
+        // snippet: embedding-join
+        madrid.join(dublin.deltaSince(madrid.version())); // all changes that Madrid lacks
+        madrid.join(dublin.add("rice")); // one change
+        madrid.join(dublin.inOneDelta(() -> {
+            dublin.remove("rice");
+            dublin.add("pasta");
+        }));
+        // end
+        assertEquals(Set.of("tea", "pasta"), madrid.value());
+        assertFalse(madrid.join(dublin.deltaSince(madrid.version())));
+    }
+
+    @Test
+    void equals_comparesStates() {
+        var dublin = new AddWinsSet<String>();
+        var madrid = new AddWinsSet<String>();
+        dublin.add("tea");
+        madrid.add("tea");
+        assertNotEquals(dublin, madrid);
+        assertEquals(dublin.merge(madrid), madrid.merge(dublin));
+    }
+
+    @Test
+    void laterCall_winsWithinOneMillisecond() {
+        Instant noon = Instant.parse("2025-03-01T12:00:00Z");
+        var prices = new LastWriterWinsMap<String, Integer>();
+        prices.put("tea", 5, noon.plusNanos(500_000));
+        prices.put("tea", 1, noon.plusNanos(100_000));
+        assertEquals(Optional.of(1), prices.get("tea"));
+
+        prices.remove("tea", noon.plusNanos(900_000));
+        prices.put("tea", 1, noon.plusNanos(100_000));
+        assertEquals(Optional.of(1), prices.get("tea"));
     }
 
     @Test

@@ -10,7 +10,8 @@ import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ValueChange;
 
-/** A type that is not part of the library: the highest score ever reached. Of concurrent raises, the higher one wins. */
+// snippet: own-class
+/** The highest score ever reached. Of concurrent raises, the higher one wins. */
 final class HighScore extends LatticeCrdt<LatticeValue<Optional<Long>>, ValueChange<Optional<Long>>>
         implements Mergeable<HighScore> {
 
@@ -47,3 +48,4 @@ final class HighScore extends LatticeCrdt<LatticeValue<Optional<Long>>, ValueCha
     @Override
     public void checkInvariants() {} // every value is valid
 }
+// end

@@ -53,6 +53,18 @@ public class Outline {
             });
             outline.update(tree -> tree.move("drive", "trip", 0));
             // end
+
+            outline.update(tree -> tree.remove("book"));
+            // snippet: trees-gone
+            desk.update(tx -> {
+                var inTransaction = tx.operations("outline", MovableTree.<String, String>type());
+                if (inTransaction.read(tree -> tree.contains("book"))) {
+                    inTransaction.update(tree -> tree.rename("book", "Book a hotel"));
+                }
+            });
+            // end
+            boolean isBack = outline.read(tree -> tree.contains("book"));
+            System.out.println(isBack); // prints false
         }
     }
 }

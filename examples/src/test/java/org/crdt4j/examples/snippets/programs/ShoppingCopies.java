@@ -7,18 +7,13 @@ import org.crdt4j.set.AddWinsSet;
 
 public class ShoppingCopies {
     public static void main(String[] arguments) {
-        var dublin = new AddWinsSet<String>();
-        dublin.add("tea");
-        var madrid = dublin.fork();
-
-        dublin.add("milk");
-        madrid.remove("tea");
-        madrid.merge(dublin);
+        var cart = new AddWinsSet<String>();
+        cart.add("bread");
 
         Codec codec = Codec.standard();
-        byte[] column = codec.save(madrid);
-        AddWinsSet<String> loaded = codec.load(AddWinsSet.type(), column);
-        System.out.println(loaded.value()); // prints [milk]
+        byte[] bytes = codec.save(cart);
+        AddWinsSet<String> loaded = codec.load(AddWinsSet.type(), bytes);
+        System.out.println(loaded.value()); // prints [bread]
     }
 }
 // end
