@@ -18,7 +18,7 @@ final class ReadmeTest {
 
     @Test
     void plainSet() throws Throwable {
-        assertEquals(List.of("[milk]"), Printed.by(ReadmeTest::showPlainSet));
+        assertEquals(List.of("[tea] [tea]"), Printed.by(ReadmeTest::showPlainSet));
     }
 
     private static void showPlainSet() {
@@ -27,15 +27,17 @@ final class ReadmeTest {
         dublin.add("tea");
         var madrid = dublin.fork(); // an independent copy
 
-        dublin.add("milk"); // at the same time ...
-        madrid.remove("tea"); // ... and neither knows of the other
-        madrid.merge(dublin);
+        madrid.remove("tea"); // one copy removes the tea ...
+        dublin.add("tea"); // ... while the other adds it again
 
-        System.out.println(madrid.value()); // [milk]
-        byte[] column = Codec.standard().save(madrid); // for a database, a cache or a queue
+        madrid.merge(dublin);
+        dublin.merge(madrid);
+        System.out.println(dublin.value() + " " + madrid.value()); // [tea] [tea]: the addition wins
+
+        byte[] bytes = Codec.standard().save(madrid); // from org.crdt4j.codec; to send to another process
         // end
         assertEquals(
-                madrid.value(), Codec.standard().load(AddWinsSet.type(), column).value());
+                madrid.value(), Codec.standard().load(AddWinsSet.type(), bytes).value());
     }
 
     @Test
