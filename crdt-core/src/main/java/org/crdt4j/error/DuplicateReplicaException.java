@@ -12,7 +12,7 @@ package org.crdt4j.error;
  *
  * <p>The replicas that have the new writes and those that have the lost writes refuse each other in three further cases: the restored
  * replica has sent its new writes to a peer that lacks the lost ones, it has changed very many objects, or it has written, taken a
- * snapshot and restarted. docs/internals/sync-protocol.md has the sizes, and docs/guide/replica-ids.md the remedy.
+ * snapshot and restarted. docs/internals/sync-protocol.md has the sizes, and docs/operate/storage.md the remedy.
  */
 public final class DuplicateReplicaException extends CrdtException {
 

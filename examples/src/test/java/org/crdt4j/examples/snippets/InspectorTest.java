@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The program of docs/operate/inspector.md. */
+/** The program of docs/operate/monitoring.md. */
 final class InspectorTest {
 
     @Test

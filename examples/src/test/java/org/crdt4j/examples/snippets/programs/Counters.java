@@ -5,11 +5,14 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.CounterMap;
 import org.crdt4j.counter.ResettableCounter;
+import org.crdt4j.op.OpPnCounter;
+import org.crdt4j.op.OpReplica;
 import org.crdt4j.replica.Replica;
 
 public class Counters {
     public static void main(String[] arguments) {
         inReplicas();
+        asOperations();
         reset();
         forEachKey();
         rights();
@@ -25,6 +28,19 @@ public class Counters {
             dublin.deltasSince(madrid.version()).forEach(madrid::receive);
             System.out.println(madrid.pnCounter("likes").value()); // prints 3
         }
+        // end
+    }
+
+    static void asOperations() {
+        // snippet: counters-operations
+        var dublin = new OpReplica<>(OpPnCounter.type());
+        var madrid = new OpReplica<>(OpPnCounter.type());
+
+        byte[] first = dublin.encode(dublin.update(counter -> counter.increment(5)));
+        byte[] second = dublin.encode(dublin.update(counter -> counter.decrement(2)));
+        madrid.receiveEncoded(second); // messages may arrive in any order
+        madrid.receiveEncoded(first);
+        System.out.println(madrid.object().value()); // prints 3
         // end
     }
 

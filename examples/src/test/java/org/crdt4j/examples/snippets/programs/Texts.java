@@ -18,13 +18,13 @@ public class Texts {
         // snippet: texts-replica
         try (Replica dublin = Replica.builder("dublin").open();
                 Replica madrid = Replica.builder("madrid").open()) {
-            dublin.text("notes").append("Hello world");
+            dublin.text("notes").append("Buy tea");
             dublin.deltasSince(madrid.version()).forEach(madrid::receive);
 
-            dublin.text("notes").insert(5, ",");
-            madrid.text("notes").replace(6, 11, "Madrid");
+            dublin.text("notes").insert(4, "green ");
+            madrid.text("notes").append(" today");
             dublin.deltasSince(madrid.version()).forEach(madrid::receive);
-            System.out.println(madrid.text("notes")); // prints Hello, Madrid
+            System.out.println(madrid.text("notes")); // prints Buy green tea today
         }
         // end
     }
