@@ -116,6 +116,19 @@ final class GettersOfBeansTest {
         }
     }
 
+    static final class Category {
+        String name = "old";
+        String path;
+        Category parent;
+
+        Category getRoot() {
+            if (path == null) {
+                path = "/" + name;
+            }
+            return parent == null ? this : parent.getRoot();
+        }
+    }
+
     record Card(Object value) {}
 
     record Shelf(@MergeAs(Kind.LIST) List<Folder> folders) {}
@@ -125,6 +138,7 @@ final class GettersOfBeansTest {
             .register(Note.class, 101)
             .register(Amount.class, 102)
             .register(Folder.class, 103)
+            .register(Category.class, 104)
             .build();
 
     private final Replica here = Replica.builder("here").codec(CODEC).open();
@@ -152,6 +166,16 @@ final class GettersOfBeansTest {
             assertEquals(edited.toString(), atPeer().toString());
         }
         assertEquals(2, Task.finished, "only this test calls done()");
+    }
+
+    @Test
+    void getterThatReturnsItsOwnBean_isNoEdit() {
+        document.write(new Card(new Category()));
+        var before = here.version();
+
+        document.update(Card.class, card -> new Card(((Category) card.value).getRoot()));
+
+        assertEquals(before, here.version());
     }
 
     @Test
