@@ -109,6 +109,9 @@ public final class Database implements AutoCloseable {
         boolean isSqlite = open.getMetaData().getDatabaseProductName().equals("SQLite");
         String sequence = isSqlite ? "integer primary key autoincrement" : "bigserial primary key";
         try (Statement statement = open.createStatement()) {
+            if (!isSqlite && tablesExist(statement)) {
+                return;
+            }
             if (!isSqlite) { // PostgreSQL fails if two nodes create a table at the same moment
                 open.setAutoCommit(false);
                 statement.execute("select pg_advisory_xact_lock(hashtext('inbox and outbox'))");
@@ -117,6 +120,15 @@ public final class Database implements AutoCloseable {
                 statement.execute(sql.replace("SEQUENCE", sequence));
             }
             open.setAutoCommit(true); // this commits
+        }
+    }
+
+    /* In PostgreSQL, even "create index if not exists" needs the owner of the table, and waits for all who write to it. */
+    private static boolean tablesExist(Statement statement) throws SQLException {
+        String sql =
+                "select 1 where to_regclass('inbox_waiting') is not null and to_regclass('outbox_unsent') is not null";
+        try (ResultSet rows = statement.executeQuery(sql)) {
+            return rows.next();
         }
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -145,6 +146,23 @@ final class TablesTest {
             assertThrows(IOException.class, () -> inbox.poll(Duration.ZERO));
             Files.createDirectory(directory.resolve("later"));
             assertEquals(Optional.empty(), inbox.poll(Duration.ZERO));
+        }
+    }
+
+    @Test
+    void aStart_doesNotWaitForTheOpenTransactionOfAProducer() throws Exception {
+        assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
+        String url = PostgresCluster.shared().newSchema();
+        Event first = new Event.Approval("o", now);
+        try (Database earlier = new Database(url);
+                Database restarted = new Database(url);
+                var producer = DriverManager.getConnection(url);
+                var insert = producer.createStatement()) {
+            new SqlInbox(earlier, "shop").add(first);
+            producer.setAutoCommit(false);
+            insert.execute("insert into inbox (event) values ('uncommitted')");
+
+            assertEquals(first, next(new SqlInbox(restarted, "shop")).event());
         }
     }
 
