@@ -160,6 +160,39 @@ final class CheckoutTest {
     }
 
     @Test
+    void anEarlyParcelOfAnotherArticle_leavesAnOrderOfABacklogItsPlace() throws SQLException {
+        now = START.plus(ofHours(1));
+        send(order("unpaid", 3, now), new Event.Delivery("cups", "d", 1, now));
+        buy(new Event.Order("b", Map.of("cups", 1), now.plusSeconds(30)));
+        expectWhileAway(ofHours(4), "RECEIPT b c", "PARCEL b {cups=1}");
+
+        consumed = START;
+        buy(order("a", 3, START));
+        expectAfter(Duration.ZERO, "RECEIPT a c", "CANCELLATION unpaid sold out", "PARCEL a {tea=3}");
+    }
+
+    @Test
+    void aCancellationAfterKeep_recallsTheParcel() throws SQLException {
+        buy(order("a", 1, now));
+        expectAfter(ofHours(1), "RECEIPT a c", "PARCEL a {tea=1}");
+        expectAfter(ofDays(31));
+        send(new Event.Cancellation("a", "fraud", now));
+        expectAfter(Duration.ZERO, "RECALL a fraud");
+        assertEquals(2, checkout.available("tea"));
+    }
+
+    @Test
+    void aCancellationBeforeItsOrder_stopsTheParcelOfANodeThatIsCutOff() throws SQLException {
+        Checkout away = new Checkout(Replica.builder("us").time(clock).open(), Checkout.Times.USUAL, outbox, clock);
+        away.accept(new Event.Cancellation("a", "fraud", now));
+        away.upkeep(START);
+        buy(order("a", 1, now));
+        expectWhileAway(ofHours(1), "CANCELLATION a fraud", "RECEIPT a c");
+        expectWhileAway(ofMinutes(1), "REFUND a c cancelled");
+        assertEquals(3, checkout.available("tea"));
+    }
+
+    @Test
     void anOrderFromTheBacklogOfAPeer_waitsForTheRestOfThatBacklog() throws SQLException {
         expectWhileAway(ofHours(5));
         Checkout peer = new Checkout(replica, Checkout.Times.USUAL, outbox, clock, () -> START);

@@ -104,7 +104,7 @@ final class LedgerTest {
                 new Fault("Checkout", "Set.of(BANK, FRAUD, RECEIPT)", "Set.of(FRAUD)", false, "unpaid"),
                 new Fault("Checkout", "needed.add(LINE + article)", "{}", false, "lacks units"),
                 new Fault("Checkout", "bookings.cancel(article, id, at)", "{}", false, wrongStock),
-                new Fault("Checkout", "freeIfRejected(end.order());", "", false, "holds units"),
+                new Fault("Checkout", "freeIfRejected(order);", "", false, "holds units"),
                 new Fault("Checkout", " || arrival == Arrival.REPEATED", "", false, "times out"),
                 new Fault("Checkout", " && !isReady(order)", "", false, "times out"),
                 new Fault("Checkout", "deadline.isBefore(settled) && ", "", true, "times out"),
