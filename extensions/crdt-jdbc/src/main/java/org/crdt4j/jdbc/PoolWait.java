@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-/** Measures for how long threads have waited in vain for the pool while the store listens. All times are nanoseconds. Not thread-safe. */
+/** Measures for how long threads have been waiting for the pool while the store listens. All times are nanoseconds. Not thread-safe. */
 final class PoolWait {
     private static final int MOST_STEPS = 5;
 
