@@ -47,7 +47,11 @@ final class ShopTables {
         this.pool = pool;
         try (Connection connection = pool.getConnection()) {
             begin(connection);
-            execute(connection, SCHEMA);
+            // Even "create index if not exists" needs the owner of the table, and waits for all who write to it.
+            if (execute(connection, "select 1 where to_regclass('due_at') is not null")
+                    .isEmpty()) {
+                execute(connection, SCHEMA);
+            }
             connection.commit();
         }
     }

@@ -119,6 +119,19 @@ final class ShopsTest {
     }
 
     @Test
+    void start_doesNotWaitForTheOpenTransactionOfAnotherInstance() throws Exception {
+        createWithASale("ann");
+        close();
+        try (var other = DriverManager.getConnection(url);
+                var statement = other.createStatement()) {
+            other.setAutoCommit(false);
+            statement.execute("insert into shops values ('uncommitted', 0)");
+            open();
+            assertEquals(1, shops.round());
+        }
+    }
+
+    @Test
     @Tag("long")
     void backlogThatTakesSeveralVisits_countsAsPunctual() throws Exception {
         CentralBooks books = createWithASale("ann");
