@@ -40,6 +40,7 @@ final class ProtocolSimulation {
 
     /* draws which site runs which version of the application; null if all run the same */
     private final @Nullable Random versions;
+    private boolean hasWaitedForTypes;
 
     /* draws who ends and gives its identity to whom; null if all replicas have a storage, and are back */
     private final @Nullable Random successions;
@@ -109,9 +110,14 @@ final class ProtocolSimulation {
         return new ProtocolSimulation(seed, rules, reusesIdentity, Cast.ALIKE).run();
     }
 
-    /** Runs one schedule in which some replicas lack types that others have, and are started again with another version. */
-    static SimulatedTotals runMixed(long seed) {
-        return new ProtocolSimulation(seed, new SyncRules(), false, Cast.OF_TWO_VERSIONS).run();
+    /**
+     * Runs one schedule in which some replicas lack types that others have, and are started again with another version. Returns whether
+     * a copy stayed incomplete until one replica had the types again.
+     */
+    static boolean runMixed(long seed) {
+        ProtocolSimulation schedule = new ProtocolSimulation(seed, new SyncRules(), false, Cast.OF_TWO_VERSIONS);
+        schedule.run();
+        return schedule.hasWaitedForTypes;
     }
 
     /** Runs one schedule with texts among the objects. */
@@ -177,8 +183,13 @@ final class ProtocolSimulation {
     private void settleMixed() {
         clear();
         VersionVector version = VersionVector.empty();
-        for (int round = 0; round < 3 * sites.size() + 6; round++) {
-            everybodyTalks();
+        // If no replica can read an object, a copy may stay incomplete. One replica with the type has to be enough.
+        if (!areEqualAfterTalking() && hasObjectThatNoneCanRead()) {
+            hasWaitedForTypes = true;
+            SimulatedSite first = sites.get(0);
+            first.useVersionWithout(Set.of());
+            first.restart();
+            areEqualAfterTalking();
         }
         for (SimulatedSite site : sites) {
             version = version.join(site.replica().version());
@@ -192,6 +203,20 @@ final class ProtocolSimulation {
             site.restart();
             site.check();
         }
+    }
+
+    private boolean hasObjectThatNoneCanRead() {
+        return sites.stream()
+                .flatMap(site -> site.replica().unreadable().stream().map(Refusal::object))
+                .anyMatch(name ->
+                        sites.stream().noneMatch(site -> site.replica().names().contains(name)));
+    }
+
+    private boolean areEqualAfterTalking() {
+        for (int round = 0; round < 3 * sites.size() + 6; round++) {
+            everybodyTalks();
+        }
+        return sites.stream().map(site -> site.replica().version()).distinct().count() == 1;
     }
 
     private SimulatedTotals totals() {

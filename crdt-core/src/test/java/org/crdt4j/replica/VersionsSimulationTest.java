@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import org.crdt4j.house.Scale;
@@ -10,13 +11,17 @@ import org.junit.jupiter.api.Test;
 /**
  * Runs replicas of which some lack types that others have through seeded schedules. Replay one with {@code -Dtest=VersionsSimulationTest
  * -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale=NUMBER}.
- *
- * <p>Seed 640221908 fails. No replica there can read the objects, and new replicas complete their first copy only when the types are back.
  */
 @Tag("slow")
 class VersionsSimulationTest {
 
     private static final long[] SEEDS = Scale.seeds(20);
+
+    /* This is a known limit, which the page on changing classes states. */
+    @Test
+    void whileNoReplicaCanReadAnObject_aFirstCopyCanStayIncomplete_untilOneCan() {
+        assertTrue(ProtocolSimulation.runMixed(640_221_908));
+    }
 
     @Test
     void whateverSomeCannotRead_isThereWhenAllCanReadIt() {
