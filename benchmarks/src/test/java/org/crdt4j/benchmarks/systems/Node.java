@@ -27,7 +27,6 @@ import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.systems.Site;
 import org.crdt4j.systems.Traffic;
-import org.openjdk.jol.info.GraphLayout;
 
 /** A process with a directory, a gossip node and a clock that is off by some seconds. Its replica has the default settings. */
 final class Node implements Site {
@@ -174,8 +173,7 @@ final class Node implements Site {
     Size measure() {
         gossip.close();
         replica.checkpoint();
-        long heap = GraphLayout.parseInstance(replica).totalSize()
-                - GraphLayout.parseInstance(storage).totalSize();
+        long heap = OwnHeap.of(replica, storage);
         Size size = new Size(heap, bytesOfFiles(""), bytesOfFiles("snapshot"));
         connect();
         return size;
