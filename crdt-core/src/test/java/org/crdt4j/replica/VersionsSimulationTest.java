@@ -19,6 +19,7 @@ class VersionsSimulationTest {
 
     /* This is a known limit, which the page on changing classes states. */
     @Test
+    @Tag("long")
     void whileNoReplicaCanReadAnObject_aFirstCopyCanStayIncomplete_untilOneCan() {
         assertTrue(ProtocolSimulation.runMixed(640_221_908));
     }
