@@ -23,7 +23,13 @@ final class ClusterSchedule {
     private static final int DAY_MILLIS = 86_400_000;
 
     /** The result of a schedule. */
-    record Story(long traceHash, long updates, long frames, int retired, Map<Incident, Integer> incidents) {}
+    record Story(
+            long traceHash,
+            long updates,
+            long frames,
+            int retired,
+            boolean formedPairs,
+            Map<Incident, Integer> incidents) {}
 
     private final SplittableRandom random;
     private final Faults faults;
@@ -45,6 +51,7 @@ final class ClusterSchedule {
     private final boolean knowsAll;
     private long identities = 1000;
     private int retired;
+    private boolean formedPairs;
 
     private ClusterSchedule(long seed, Faults faults, @Nullable BrokenRules broken) {
         random = new SplittableRandom(seed);
@@ -90,6 +97,7 @@ final class ClusterSchedule {
                 schedule.ledger.size(),
                 schedule.cluster.frames,
                 schedule.retired,
+                schedule.formedPairs,
                 schedule.incidents);
     }
 
@@ -203,11 +211,23 @@ final class ClusterSchedule {
                 if (cluster.now > operatorComes && incidents.containsKey(Incident.CLOCK_JUMP)) {
                     retireThoseThatNeverReturn();
                 }
+                if (cluster.now > operatorComes && isSplitIntoPairs()) {
+                    formedPairs = true;
+                    sites.get(0).crash();
+                    start(sites.get(0));
+                }
             }
             cluster.run(Duration.ofSeconds(2)); // messages that a slow node sent before it stopped may still arrive
         } while (cluster.now < end && !ConvergenceCheck.agree(sites));
         observe();
         checkers.forEach(checker -> checker.conclude(sites));
+    }
+
+    /* No node of a pair can tell that its seed is a balancer. The operator then restarts a node; see docs/operate/clustering.md. */
+    private boolean isSplitIntoPairs() {
+        return cluster.balancer != Balancer.NONE
+                && sites.stream()
+                        .allMatch(site -> site.node().engine.members().all().size() == 2);
     }
 
     /*

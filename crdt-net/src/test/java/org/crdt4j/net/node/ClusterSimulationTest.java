@@ -55,6 +55,13 @@ final class ClusterSimulationTest {
         }
     }
 
+    /* This is a known limit, which the page on clustering states. */
+    @Test
+    @Tag("slow")
+    void nodesThatStartTogetherBehindABalancer_canStayInPairs_untilOneRestarts() {
+        assertTrue(run(10_564_543).formedPairs());
+    }
+
     private static List<ClusterSchedule.Story> runInParallel(long... seeds) {
         return LongStream.of(seeds)
                 .parallel()
