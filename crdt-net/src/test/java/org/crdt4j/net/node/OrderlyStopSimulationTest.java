@@ -18,7 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs the laws of {@link StopSchedule}. Replay one schedule with {@code -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale}. */
+/**
+ * Runs the laws of {@link StopSchedule}. Replay one schedule with {@code -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale}.
+ *
+ * <p>{@code STORAGE_LAST} fails with the seed 10564571: the last event of one node misses the storage, and three seats cannot be sold.
+ */
 @Tag("slow")
 final class OrderlyStopSimulationTest {
 
