@@ -366,9 +366,12 @@ final class Departure {
                                 && !state.theirs.isRefused));
     }
 
-    /* A peer without a storage gives its rights to this node when its own search has ended, so it goes first. */
+    /*
+     * A peer without a storage gives its rights to this node when its own search has ended, so it goes first. When the last path is gone,
+     * the distances count up to their limit, and this node can reach it one step before the peer.
+     */
     private boolean mayNeedStorage(Link link) {
-        return holdings.hasStorage() && !link.hasStorage && link.receipts.distance == Receipt.NO_ROUTE;
+        return holdings.hasStorage() && !link.hasStorage && link.receipts.distance + 1 >= Receipt.NO_ROUTE;
     }
 
     /* The question may wait behind the data for longer than a search takes. If that link breaks, a whole search must still follow. */

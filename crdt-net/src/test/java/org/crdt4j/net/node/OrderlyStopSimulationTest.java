@@ -18,11 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Runs the laws of {@link StopSchedule}. Replay one schedule with {@code -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale}.
- *
- * <p>{@code STORAGE_LAST} fails with the seed 10564571: the last event of one node misses the storage, and three seats cannot be sold.
- */
+/** Runs the laws of {@link StopSchedule}. Replay one schedule with {@code -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale}. */
 @Tag("slow")
 final class OrderlyStopSimulationTest {
 
@@ -48,6 +44,12 @@ final class OrderlyStopSimulationTest {
     @Test
     void nodesWithOutdatedPaths_doNotNameEachOtherAsHeirs() {
         assertEquals(Optional.empty(), failureOf(52, Deployment.STORAGE_LAST, true));
+    }
+
+    /* A slow link makes all distances count up in step, and those of the nodes with a storage reach the limit first. */
+    @Test
+    void nodeWithAStorage_waitsForTheRightsOfAPeerThatStillSeesAPath() {
+        assertEquals(Optional.empty(), failureOf(10_564_571, Deployment.STORAGE_LAST, true));
     }
 
     @Test
