@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.kafka.program.SmallPod;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,15 +27,21 @@ final class TenTimesTheHeapTest {
 
     @Test
     void countersSetsMapsAndRecords_areWrittenAndRead() throws Exception {
-        run("write", HEAP);
-        run("read", HEAP);
-        String sample = run("measure", 8 * HEAP)
-                .lines()
-                .filter(line -> line.startsWith(SmallPod.SAMPLE))
-                .findAny()
-                .orElseThrow();
-        long all = Long.parseLong(sample.substring(SmallPod.SAMPLE.length())) * KafkaObjectsBuilder.DEFAULT_SHARDS / 4;
+        run("write");
+        run("read");
+        long all = heapOfFourShards() * KafkaObjectsBuilder.DEFAULT_SHARDS / 4;
         assertTrue(all >= 10 * HEAP, "all shards take only " + all + " bytes");
+    }
+
+    /* The used heap of a process would also count the records and states that its background threads hold at that moment. */
+    private long heapOfFourShards() {
+        try (KafkaObjects objects = SharedBroker.builder(name).openBytes(HEAP).open()) {
+            SmallPod.readSample(objects);
+            return objects.engine().shards.all().stream()
+                    .mapToLong(shard ->
+                            ReplicaHost.of(shard.replica).housekeeping().heap())
+                    .sum();
+        }
     }
 
     /* The limit is for one shard, since a busy machine can take very long for all. */
@@ -50,13 +57,13 @@ final class TenTimesTheHeapTest {
         }
     }
 
-    private String run(String task, long heap) throws Exception {
+    private void run(String task) throws Exception {
         Path output = folder.resolve(task);
         Process pod = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx" + heap,
+                        "-Xmx" + HEAP,
                         "-XX:+UseSerialGC",
-                        "-XX:MarkSweepDeadRatio=0", // or garbage that a collection leaves would count as data
+                        "-XX:MarkSweepDeadRatio=0", // or garbage that a collection leaves would take heap
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+ExitOnOutOfMemoryError",
                         "-cp",
@@ -75,7 +82,6 @@ final class TenTimesTheHeapTest {
             String printed = Files.readString(output);
             assertEquals(0, pod.exitValue(), printed);
             System.out.print(task + ": " + printed);
-            return printed;
         } finally {
             pod.destroyForcibly();
         }

@@ -13,9 +13,6 @@ import org.crdt4j.kafka.KafkaObjectsBuilder;
 /** A pod with default settings that writes or reads counters, sets, maps and records. Each type fills a quarter of the shards. */
 public final class SmallPod {
 
-    /** The line that begins with this has the heap that one shard of each type takes. */
-    public static final String SAMPLE = "bytes of four shards: ";
-
     /** A line that begins with this follows each shard that was written or read. */
     public static final String DONE = "done with shard ";
 
@@ -44,7 +41,7 @@ public final class SmallPod {
         this.objects = objects;
     }
 
-    /** Takes the address of the broker, the name of the topics, and "write", "read" or "measure". */
+    /** Takes the address of the broker, the name of the topics, and "write" or "read". */
     public static void main(String[] arguments) {
         Properties kafka = new Properties();
         kafka.put("bootstrap.servers", arguments[0]);
@@ -54,26 +51,19 @@ public final class SmallPod {
                 .open()) {
             SmallPod pod = new SmallPod(objects);
             IntStream shards = IntStream.range(0, objects.shards());
-            switch (arguments[2]) {
-                case "write" ->
-                    objects.confirm(() -> shards.forEach(pod::write)).join();
-                case "read" -> shards.forEach(pod::read);
-                default -> pod.measure();
+            if (arguments[2].equals("write")) {
+                objects.confirm(() -> shards.forEach(pod::write)).join();
+            } else {
+                shards.forEach(pod::read);
             }
             System.out.println(objects.stats());
         }
     }
 
-    private void measure() {
-        read(1); // so that the clients have their buffers
-        long before = usedHeap();
-        IntStream.range(0, 4).forEach(type -> read(type * SHARDS_OF_A_TYPE));
-        System.out.println(SAMPLE + (usedHeap() - before));
-    }
-
-    private static long usedHeap() {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    /** Reads one shard of each type. */
+    public static void readSample(KafkaObjects objects) {
+        SmallPod pod = new SmallPod(objects);
+        IntStream.range(0, 4).forEach(type -> pod.read(type * SHARDS_OF_A_TYPE));
     }
 
     private static Type typeOf(int shard) {
