@@ -97,6 +97,19 @@ class ReadTokenTest {
         assertTrue(accepts(eu, us.readToken()));
     }
 
+    /* This is a known limit, which the page on replica IDs states. */
+    @Test
+    void gapOfARetiredWriter_staysInTheTokensOfLaterReplicas() throws Exception {
+        eu.receive(add("tags", "a"));
+        add("tags", "lost with the writer");
+        eu.receive(add("cart", "milk"));
+        eu.retire(writer.id());
+        Talk.among(eu, us);
+        assertEquals(List.of(eu.id()), us.version().origins());
+        assertEquals(List.of(writer.id()), us.readToken().gaps().origins());
+        assertTrue(accepts(eu, us.readToken()));
+    }
+
     private void dropCartAndScanItsRange() {
         writer.set("cart").delete();
         writer.digest();

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.transport.InMemoryNetwork;
+import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedBoundedCounter;
 import org.crdt4j.replica.TakeResult;
@@ -36,12 +37,13 @@ final class Shop implements AutoCloseable {
     /** Half of the threads sell one item, and the others two. */
     private static final int ITEMS_OF_A_RUSH = 3 * THREADS / 2;
 
-    /** The characters of a read token, the bytes of a digest, and the bytes that the cluster sends for a confirmed write. */
-    record Sizes(long token, long digest, long confirmedWrite) {}
+    /** The characters and the gaps of a read token, the bytes of a digest, and the bytes that the cluster sends for a confirmed write. */
+    record Sizes(long token, int gaps, long digest, long confirmedWrite) {}
 
     private final Random random;
     private final InMemoryNetwork network;
     private final List<Pod> pods = new ArrayList<>();
+    private final List<ReplicaId> killed = new ArrayList<>();
     private final AtomicLong day = new AtomicLong();
     private final AtomicLong taken = new AtomicLong();
     private final AtomicLong shipped = new AtomicLong();
@@ -150,6 +152,7 @@ final class Shop implements AutoCloseable {
                 .orElseThrow()
                 .id();
         victim.kill();
+        killed.add(victim.replica.id());
         assertTrue(victim.threads.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
         await(() -> pods.stream()
                 .flatMap(pod -> pod.node.members().stream())
@@ -199,8 +202,10 @@ final class Shop implements AutoCloseable {
             writes[write] = bytesSent() - before;
         }
         Arrays.sort(writes); // some writes coincide with digests and pings
+        ReadToken token = pod.replica.readToken();
+        assertTrue(killed.containsAll(token.gaps().origins()), () -> "a pod that was not killed has a gap: " + token);
         return new Sizes(
-                pod.replica.readToken().toText().length(), pod.replica.digest().length, writes[writes.length / 4]);
+                token.toText().length(), token.gaps().size(), pod.replica.digest().length, writes[writes.length / 4]);
     }
 
     private long bytesSent() {
