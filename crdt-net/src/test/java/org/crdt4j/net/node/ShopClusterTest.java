@@ -17,7 +17,7 @@ final class ShopClusterTest {
     private static final int FURTHER_DIGITS = 9;
 
     /** A killed pod stays in the tokens if one of its events is lost and a later one is not; see {@code ReadTokenTest}. */
-    private static final int CHARACTERS_OF_A_GAP = 60;
+    private static final long CHARACTERS_OF_A_GAP = 60;
 
     /** One more identity in four whole receipts. A write varies by less, with its numbers and with whether its pod has adopted an identity. */
     private static final int IDENTITY_IN_RECEIPTS = 4 * 20;
