@@ -161,7 +161,6 @@ final class OpenBytesTest {
         for (String object : objects) {
             assertEquals(IDS, instance.set(object).size());
             instance.engine().shards.all().forEach(Shard::measureHeap);
-            instance.engine().shards.trim();
         }
     }
 
@@ -182,8 +181,10 @@ final class OpenBytesTest {
             objects.forEach(object -> listening.set(object).onChange(change -> {}));
             for (KafkaObjects instance : List.of(fitting, listening, explicit)) {
                 readIds(instance);
+                instance.engine().shards.trim();
                 assertEquals(SHARDS, instance.stats().openShards());
             }
+            // Only the background thread trims here, since two threads could each close a shard.
             readIds(tooSmall);
             Await.equal(SHARDS - 1, () -> tooSmall.stats().openShards());
         }
