@@ -16,9 +16,6 @@ final class ShopClusterTest {
     /** The numbers of events get more digits, which takes less room than one more identity. */
     private static final int FURTHER_DIGITS = 9;
 
-    /** A killed pod stays in the tokens if one of its events is lost and a later one is not; see {@code ReadTokenTest}. */
-    private static final long CHARACTERS_OF_A_GAP = 60;
-
     /** One more identity in four whole receipts. A write varies by less, with its numbers and with whether its pod has adopted an identity. */
     private static final int IDENTITY_IN_RECEIPTS = 4 * 20;
 
@@ -41,9 +38,7 @@ final class ShopClusterTest {
             Shop.Sizes late = runDays(shop, days - firstDays);
             String sizes = early + " after " + firstDays + " days, and " + late + " after " + days + " days";
             System.out.println(sizes);
-            int newGaps = late.gaps() - early.gaps();
-            assertTrue(newGaps <= days / WEEK / 10, "more than one kill in ten has left a gap: " + sizes);
-            assertTrue(late.token() <= early.token() + FURTHER_DIGITS + CHARACTERS_OF_A_GAP * newGaps, sizes);
+            assertTrue(late.token() <= early.token() + FURTHER_DIGITS, sizes);
             assertTrue(late.digest() <= early.digest() + FURTHER_DIGITS, sizes);
             assertTrue(late.confirmedWrite() < early.confirmedWrite() + IDENTITY_IN_RECEIPTS, sizes);
         }
