@@ -86,13 +86,20 @@ final class StoredDirectoriesTest {
                 "0.9.0-killed",
                 "0.9.0-torn",
                 "0.9.0-pieces",
+                "0.10.0-clean",
+                "0.10.0-crashed",
+                "0.10.0-generations",
+                "0.10.0-killed",
+                "0.10.0-torn",
+                "0.10.0-pieces",
                 "0.3.0-compacted",
                 "0.4.0-compacted",
                 "0.5.0-compacted",
                 "0.6.0-compacted",
                 "0.7.0-compacted",
                 "0.8.0-compacted",
-                "0.9.0-compacted"
+                "0.9.0-compacted",
+                "0.10.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);

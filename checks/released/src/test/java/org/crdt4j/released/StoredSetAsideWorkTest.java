@@ -35,6 +35,8 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
             ReleasedVersion.V0_8_0,
             Instant.parse("2021-01-01T00:00:00Z"),
             ReleasedVersion.V0_9_0,
+            Instant.parse("2021-01-02T00:00:00Z"),
+            ReleasedVersion.V0_10_0,
             Instant.parse("2021-01-02T00:00:00Z"));
 
     @Test
