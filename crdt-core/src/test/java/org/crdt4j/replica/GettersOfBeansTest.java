@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.crdt4j.codec.Codec;
@@ -129,6 +130,48 @@ final class GettersOfBeansTest {
         }
     }
 
+    /** Gains an entry during each iteration, as if another thread had added it. */
+    static final class BusyTable extends HashMap<Integer, String> {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public void forEach(BiConsumer<? super Integer, ? super String> action) {
+            for (Map.Entry<Integer, String> entry : entrySet()) {
+                action.accept(entry.getKey(), entry.getValue());
+                put(size(), "offer");
+            }
+        }
+    }
+
+    static final class Line {
+        int count;
+        transient Object prices;
+
+        static Line of(int count, Object prices) {
+            Line line = new Line();
+            line.count = count;
+            line.prices = prices;
+            return line;
+        }
+
+        int getCount() {
+            return count;
+        }
+    }
+
+    record Order(
+            Line first,
+            @MergeAs(Kind.LIST) List<Line> lines,
+            @MergeAs(Kind.MOVABLE_LIST) List<Line> sorted) {}
+
+    static final class Catalogue {
+        final BusyTable table = new BusyTable();
+
+        Catalogue() {
+            table.putAll(Map.of(0, "tea", 1, "milk"));
+        }
+    }
+
     record Card(Object value) {}
 
     record Shelf(@MergeAs(Kind.LIST) List<Folder> folders) {}
@@ -139,6 +182,7 @@ final class GettersOfBeansTest {
             .register(Amount.class, 102)
             .register(Folder.class, 103)
             .register(Category.class, 104)
+            .register(Line.class, 105)
             .build();
 
     private final Replica here = Replica.builder("here").codec(CODEC).open();
@@ -188,6 +232,41 @@ final class GettersOfBeansTest {
 
         for (Object folder : List.of(document.read(Card.class).value, atPeer())) {
             assertEquals("[[new], {key=new}, new, new, new] created", ((Folder) folder).note.getCaches());
+        }
+    }
+
+    @Test
+    void transientTableThatChangesDuringTheCopy_failsNoWrite() {
+        BusyTable table = new Catalogue().table;
+
+        assertLinesAreWritten(table);
+        assertLinesAreWritten(List.of(table));
+
+        assertTrue(table.size() > 2, "a copy has met the change");
+    }
+
+    @Test
+    void tableInsideATransientObjectOfTheApplication_isNotRead() {
+        Catalogue catalogue = new Catalogue();
+
+        assertLinesAreWritten(catalogue);
+
+        assertEquals(2, catalogue.table.size());
+    }
+
+    private void assertLinesAreWritten(Object prices) {
+        for (int count = 1; count <= 3; count++) {
+            List<Line> lines = List.of(Line.of(0, prices), Line.of(count, prices));
+            document.update(Order.class, old -> new Order(lines.get(1), lines, lines));
+            Talk.among(here, peer);
+
+            Order stored = peer.document("it").read(Order.class);
+            assertEquals(count, stored.first.count);
+            assertEquals(
+                    List.of(0, count), stored.lines.stream().map(Line::getCount).toList());
+            assertEquals(
+                    List.of(0, count),
+                    stored.sorted.stream().map(Line::getCount).toList());
         }
     }
 
