@@ -2,6 +2,7 @@
 package org.crdt4j.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -54,7 +55,10 @@ final class RandomCallsTest {
     @MethodSource("releases")
     @DisabledIfSystemProperty(named = BETWEEN, matches = ALL)
     void today_differsOnlyInTheListedCases(ReleasedVersion release) throws IOException {
-        assertCovered(between(release.toString(), TODAY, ALL, SEEDS), SameBehaviourTest.listedFor(release, PROGRAM));
+        // The listed cases of 0.9.0 are stated for the basic histories only.
+        String subjects = release.isAtLeast(ReleasedVersion.V0_10_0) ? ALL : "(?!" + AnyCalls.VARIED + ").*";
+        assertCovered(
+                between(release.toString(), TODAY, subjects, SEEDS), SameBehaviourTest.listedFor(release, PROGRAM));
     }
 
     /** Without the property, this compares the newest release with itself. */
@@ -108,6 +112,33 @@ final class RandomCallsTest {
                 Comparison.complaints(
                         List.of(two),
                         Map.of("size", each -> each.of(AnyCalls.CALL).equals("size[]"))));
+    }
+
+    @Test
+    void caseOfARetypedParagraph_needsTheEdit() {
+        String name = "edit of a paragraph that was typed again";
+        String before = "word ".repeat(20) + "old";
+        String edited = before.replace("old", "new");
+
+        assertTrue(covers(name, before, edited, before + edited, edited));
+        assertFalse(covers(name, before, edited, before + edited, before));
+        assertFalse(covers(name, before, edited, before + edited, before.replace("old", "")));
+    }
+
+    @Test
+    void caseOfALineBreak_allowsNoLossOfPunctuation() {
+        String wrapped = "Yes, now.\nGo.";
+
+        assertFalse(covers("line break after punctuation", "Yes, now. Go.", wrapped, wrapped, "Yes now\nGo"));
+    }
+
+    private static boolean covers(String name, String before, String edited, String was, String is) {
+        List<Map<String, String>> steps = List.of(
+                Map.of(AnyCalls.VALUES, before),
+                Map.of(AnyCalls.CALL, "edit[\"" + before + "\", \"" + edited + "\"]", AnyCalls.VALUES, was));
+        return Corrections.named(Set.of(name))
+                .get(name)
+                .test(new Difference("plain form", 0, steps, AnyCalls.VALUES, is));
     }
 
     private static void assertCovered(List<Difference> differences, Set<String> listed) {

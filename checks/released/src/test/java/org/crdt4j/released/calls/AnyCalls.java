@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Random calls on any version of the library. The constants are the keys of a step, which describes one call. */
+/** Random calls on any version of the library. Most constants are the keys of a step, which describes one call. */
 public interface AnyCalls {
+    /** The start of the name of a subject whose histories also draw settings, restarts, bytes, exact times and further values. */
+    String VARIED = "varied ";
+
     /** The class of the values, whether the objects have listeners, and whether the clock stands. */
     String SETTING = "setting";
 

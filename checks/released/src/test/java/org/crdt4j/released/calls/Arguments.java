@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,8 +29,11 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.document.Kind;
+import org.crdt4j.document.Policy;
 import org.crdt4j.events.Action;
 import org.crdt4j.log.Reservation;
+import org.crdt4j.op.SourceId;
+import org.crdt4j.op.SourcePartition;
 import org.crdt4j.sequence.Cursor;
 import org.crdt4j.sequence.History;
 
@@ -53,14 +57,14 @@ final class Arguments {
             Map.entry(String[].class, dice -> new String[] {dice.key(2)}),
             Map.entry(byte[].class, dice -> new byte[dice.below(3)]),
             Map.entry(UUID.class, dice -> new UUID(0, dice.below(3))),
-            Map.entry(CharSequence.class, dice -> dice.oneOf(Prose.PIECES)),
-            Map.entry(Instant.class, Arguments::time),
-            Map.entry(HybridTimestamp.class, dice -> HybridTimestamp.of(time(dice))),
-            Map.entry(Duration.class, dice -> Duration.ofMinutes(dice.below(90))),
+            Map.entry(CharSequence.class, Dice::piece),
+            Map.entry(Instant.class, Dice::time),
+            Map.entry(HybridTimestamp.class, dice -> HybridTimestamp.of(dice.time())),
+            Map.entry(Duration.class, Dice::duration),
             Map.entry(ReplicaId.class, dice -> ReplicaId.of(1L + dice.below(2))),
             Map.entry(Kind.class, dice -> dice.oneOf(List.of(Kind.REGISTER, Kind.COUNTER, Kind.TEXT))),
-            Map.entry(Record.class, dice -> Job.EMPTY.edited(dice).edited(dice)),
-            Map.entry(Class.class, dice -> Job.class));
+            Map.entry(Record.class, dice -> dice.emptyRecord().edited(dice).edited(dice)),
+            Map.entry(Class.class, dice -> dice.emptyRecord().getClass()));
 
     /* Only the library makes these, so they are taken from earlier results. */
     private static final Set<Class<?>> RETURNED = Set.of(Cursor.class, Dot.class, Reservation.class);
@@ -68,25 +72,29 @@ final class Arguments {
     private static final Set<Class<?>> OTHERS =
             Set.of(Object.class, Comparable.class, Collection.class, List.class, Set.class, Map.class, History.class);
 
+    private static final Set<Class<?>> ONLY_VARIED = Set.of(Policy.class, SourceId.class, SourcePartition.class);
+    private static final String TOPIC = "events";
+
+    private final int side;
     private final Dice dice;
     private final BiFunction<Method, Class<?>, Object> functions;
     private final History history = new History();
     private final Map<Class<?>, Object> returned = new HashMap<>();
     private final List<Object> forms = new ArrayList<>();
+    private final Map<String, Object> previous = new HashMap<>();
+    private int offset;
 
-    Arguments(Dice dice, BiFunction<Method, Class<?>, Object> functions) {
+    Arguments(int side, Dice dice, BiFunction<Method, Class<?>, Object> functions) {
+        this.side = side;
         this.dice = dice;
         this.functions = functions;
     }
 
-    static boolean existFor(Method method) {
+    static boolean existFor(Method method, boolean isVaried) {
         return Stream.of(method.getParameterTypes())
-                .allMatch(type -> Stream.of(SIMPLE.keySet(), FUNCTIONS, RETURNED, OTHERS)
-                        .anyMatch(known -> known.contains(type)));
-    }
-
-    private static Instant time(Dice dice) {
-        return dice.instant().minusSeconds(dice.oneIn(20) ? dice.below(16_000) - 2000 : dice.below(60));
+                .allMatch(type -> (isVaried && ONLY_VARIED.contains(type))
+                        || Stream.of(SIMPLE.keySet(), FUNCTIONS, RETURNED, OTHERS)
+                                .anyMatch(known -> known.contains(type)));
     }
 
     /** Keeps what the replica shows, for a form that is saved later. */
@@ -111,10 +119,11 @@ final class Arguments {
             return new Object[] {list, dice.edited(list)};
         } else if (name.equals("replace") && types.length == 3 && form instanceof String && !dice.oneIn(4)) {
             return Prose.retypedLine(textOf(target), dice);
-        } else if (name.equals("write") && form instanceof Job job && types[0] == Record.class) {
-            return types.length == 1 ? new Object[] {job.edited(dice)} : new Object[] {job, job.edited(dice)};
+        } else if (name.equals("write") && form instanceof Editable shown && types[0] == Record.class) {
+            return types.length == 1 ? new Object[] {shown.edited(dice)} : new Object[] {shown, shown.edited(dice)};
         }
-        boolean hasKeys = target.getClass().getName().matches(".*(Map|Tree).*");
+        boolean hasKeys = Stream.of("Map", "Tree", "RecordList")
+                .anyMatch(target.getClass().getName()::contains);
         Object[] arguments = new Object[types.length];
         for (int index = 0; index < types.length; index++) {
             Type generic = method.getGenericParameterTypes()[index];
@@ -125,7 +134,40 @@ final class Arguments {
                         hasKeys && index == 0 && generic == Object.class ? dice.key(3) : draw(types[index], generic);
             }
         }
+        if (dice.isVaried()) {
+            repeatSome(method, arguments);
+        }
         return arguments;
+    }
+
+    /* Many rules concern a call that repeats an earlier one with a small change, or that refers to the same key. */
+    private void repeatSome(Method method, Object[] arguments) {
+        boolean repeats = dice.oneIn(3);
+        for (int index = 0; index < arguments.length; index++) {
+            Class<?> type = method.getParameterTypes()[index];
+            String parameter = index + " " + type + " " + method.getGenericParameterTypes()[index];
+            if (repeats && !FUNCTIONS.contains(type) && type != SourceId.class && !dice.oneIn(4)) {
+                arguments[index] = previous.getOrDefault(parameter, arguments[index]);
+            }
+            previous.put(parameter, arguments[index]);
+        }
+    }
+
+    /** Returns what only a varied history draws for a parameter, or null. */
+    private Object drawVaried(Class<?> type) {
+        Class<? extends Record> record = dice.emptyRecord().getClass().asSubclass(Record.class);
+        if (type == Policy.class) {
+            Policy<?> policy = Policy.of(record);
+            return record == Cart.class && dice.oneIn(2) ? policy.orElse("day", DayOfWeek.MONDAY) : policy;
+        } else if (type == SourceId.class) {
+            return new SourceId(TOPIC, side, dice.oneIn(3) ? dice.below(offset + 2) : offset++);
+        } else if (type == SourcePartition.class) {
+            return new SourcePartition(TOPIC, dice.below(2));
+        } else if (type == String[].class && dice.oneIn(2)) {
+            String component = dice.oneOf(List.of(record.getRecordComponents())).getName();
+            return dice.oneIn(2) ? new String[] {component} : new String[] {component, dice.key(2)};
+        }
+        return type == int.class && dice.oneIn(6) ? dice.below(1 << dice.below(9)) : null;
     }
 
     private static String textOf(Object target) {
@@ -133,12 +175,15 @@ final class Arguments {
     }
 
     private Object draw(Class<?> type, Type generic) {
-        if (SIMPLE.containsKey(type)) {
+        Object varied = dice.isVaried() ? drawVaried(type) : null;
+        if (varied != null) {
+            return varied;
+        } else if (SIMPLE.containsKey(type)) {
             return SIMPLE.get(type).apply(dice);
         } else if (type == History.class) {
             return history;
         } else if (type == Object.class || type == Comparable.class) {
-            return type == Object.class ? element(generic) : dice.key(9);
+            return type == Object.class ? element(generic) : dice.comparable();
         } else if (!(generic instanceof ParameterizedType) || RETURNED.contains(type)) {
             return returned.get(type);
         }
@@ -153,10 +198,11 @@ final class Arguments {
         return type == Set.class ? new HashSet<>(elements) : elements;
     }
 
-    /* The library names its type variables K for keys, P for parties and N for the nodes of a tree. */
+    /* The library names its type variables K for keys, P for parties, I for the items of a list of records and N for the nodes of a tree. */
     private Object element(Type type) {
         return switch (type.getTypeName().replace("? extends ", "")) {
             case "K", "P", "java.lang.String" -> dice.key(3);
+            case "I" -> new Job.Visit(dice.key(3), dice.value());
             case "N" -> dice.key(5);
             case "java.lang.Long" -> (long) dice.below(4);
             default -> type instanceof Class<?> && type != Object.class ? returned.get(type) : dice.value();

@@ -18,6 +18,7 @@ class Bean {
             .register(Fluent.class, 101)
             .register(Caching.class, 102)
             .register(Lazy.class, 103)
+            .register(Samples.Price.class, 104, Samples.Price.HISTORY)
             .build();
 
     String text = "a";

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.OpCrdt;
+import org.crdt4j.document.Document;
 import org.crdt4j.document.Place;
 import org.crdt4j.events.Action;
 import org.crdt4j.op.OpReplica;
@@ -30,16 +31,23 @@ final class Caller {
     /* The library refers weakly to the values of forms. While they are kept here, no result depends on the garbage collector. */
     private final List<Object> kept = new ArrayList<>();
 
-    Caller(Dice dice, Methods methods, List<String> calls, List<String> callbacks) {
+    Caller(int side, Dice dice, Methods methods, List<String> calls, List<String> callbacks) {
         this.dice = dice;
         this.methods = methods;
         this.calls = calls;
         this.callbacks = callbacks;
-        arguments = new Arguments(dice, this::function);
+        arguments = new Arguments(side, dice, this::function);
     }
 
     /** Calls one of the methods that pass a test. If that returns a part of the object, a method of that part is called too. */
     Object callAny(Object target, Predicate<Method> test) {
+        if (dice.isVaried()
+                && target instanceof Document document
+                && dice.emptyRecord() instanceof Job
+                && dice.oneIn(3)) {
+            calls.add("records");
+            return callInside(document.at("visits").records(Job.Visit.class, "id"));
+        }
         List<Method> all = methods.of(target.getClass()).stream()
                 .filter(test)
                 .filter(method -> dice.hasListeners() || !method.getName().startsWith("on"))
@@ -47,8 +55,9 @@ final class Caller {
         if (all.isEmpty()) {
             throw new AssertionError(target.getClass() + " has no method to call.");
         }
-        List<Method> writes = all.stream().filter(Methods::writes).toList();
-        Method method = dice.oneOf(writes.isEmpty() || dice.oneIn(2) ? all : writes);
+        List<Method> writes = methods.writesAmong(all);
+        List<Method> choices = writes.isEmpty() || dice.oneIn(2) ? all : writes;
+        Method method = choices.get(dice.favourite(choices.size()));
         Object[] values = arguments.of(method, target);
         calls.add(method.getName() + Shown.of(values));
         targets.add(target);
@@ -106,11 +115,11 @@ final class Caller {
     }
 
     private Object answer(Method receiver, Object given) {
-        if (given instanceof Job job) {
-            Job edited = job.edited(dice);
+        if (given instanceof Editable shown) {
+            Editable edited = shown.edited(dice);
             calls.add("return " + Shown.of(edited));
             return edited;
-        } else if (given instanceof OpCrdt && receiver.getName().equals("update")) {
+        } else if (given instanceof OpCrdt && receiver.getName().matches("update|accept")) {
             return callAny(given, Methods::makesOperation);
         } else if (given instanceof Crdt || given instanceof OpCrdt || given instanceof Handle) {
             String result = Shown.of(callInside(given));

@@ -3,6 +3,7 @@ package org.crdt4j.released.calls;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Mergeable;
@@ -25,21 +27,29 @@ import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.StageRegister;
 import org.crdt4j.register.Stages;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.sketch.BloomFilter;
 
 /** Has a subject for each type of the API, so that the types of a new release join by themselves. It runs on 0.8.0 and later. */
 public final class CallsProgram implements AnyCalls {
-    private static final String NAME = "x";
+    static final String NAME = "x";
     private static final Pattern HANDLE = Pattern.compile(".*\\.ReplicaObjects#(\\w+)\\(Ljava/lang/String;\\)");
     private static final Pattern TYPE = Pattern.compile("(.*\\.(\\w+))#type\\(\\)");
+    private static final Pattern IN_COLUMNS =
+            Pattern.compile("(AddWins|RemoveWins|TwoPhase)Set|PnCounter|MultiMap|.*WinsFlag");
 
     private final Map<String, Function<Dice, Pair>> subjects = new TreeMap<>();
+    private final Map<String, Function<VariedDice, Pair>> varied = new TreeMap<>();
+    private final List<String> callbacks = new ArrayList<>();
     private Methods methods;
+    private Methods variedMethods;
 
     @Override
     public List<String> use(Set<String> api) {
-        methods = new Methods(api);
+        methods = new Methods(api, false);
+        variedMethods = new Methods(api, true);
+        varied.clear();
         subjects.clear();
         for (String method : api) {
             try {
@@ -49,12 +59,19 @@ public final class CallsProgram implements AnyCalls {
             }
         }
         addSubjectsWithParameters();
-        subjects.put("handle record", subjects.get("handle document"));
-        subjects.put("plain record", subjects.get("plain Document"));
-        subjects.put("handle form", subjects.get("handle text"));
-        subjects.put("plain form", subjects.get("plain Text"));
-        subjects.put("handle actions", subjects.get("handle Cases"));
-        return List.copyOf(subjects.keySet());
+        addAlias("handle record", "handle document");
+        addAlias("plain record", "plain Document");
+        addAlias("handle form", "handle text");
+        addAlias("plain form", "plain Text");
+        addAlias("handle actions", "handle Cases");
+        return Stream.concat(
+                        subjects.keySet().stream(), varied.keySet().stream().map(VARIED::concat))
+                .toList();
+    }
+
+    private void addAlias(String alias, String subject) {
+        subjects.put(alias, subjects.get(subject));
+        varied.put(alias, varied.get(subject));
     }
 
     private void addSubjectOf(String method) throws ReflectiveOperationException {
@@ -88,14 +105,24 @@ public final class CallsProgram implements AnyCalls {
         addPlain("StageRegister", StageRegister.type(stages));
         addPlain("BloomFilter", BloomFilter.type(10, 0.1));
         addPlain("ObservedRemoveMap", ObservedRemoveMap.of(LastWriterWinsRegister.type()));
+        varied.put(
+                "plain map of sets", dice -> new SavedPair(dice, ObservedRemoveMap.of(AddWinsSet.type()), callbacks));
+        varied.put(
+                "handle map of texts",
+                dice -> new StoredPair(dice, replica -> replica.mapOf(NAME, Text.type()), callbacks));
     }
 
     private void addHandle(String name, Function<ReplicaObjects, Object> lookup) {
         subjects.put("handle " + name, dice -> new Pair.Handles(dice, lookup));
+        varied.put("handle " + name, dice -> new StoredPair(dice, lookup, callbacks));
     }
 
     private void addPlain(String name, CrdtType<?, ?, ?> type) {
         subjects.put("plain " + name, dice -> new Pair.Plain(dice, type));
+        varied.put("plain " + name, dice -> new SavedPair(dice, type, callbacks));
+        if (IN_COLUMNS.matcher(name).matches()) {
+            varied.put("column " + name, dice -> new ColumnPair(dice, type));
+        }
     }
 
     @SuppressWarnings("unchecked") // the type parameters only have to agree with each other
@@ -103,13 +130,21 @@ public final class CallsProgram implements AnyCalls {
         OpType<T, O, S> type = (OpType<T, O, S>) found;
         addHandle(name, replica -> replica.operations(NAME, type));
         subjects.put("plain " + name, dice -> new Pair.Operations<T, O>(dice, type::create));
+        varied.put("plain " + name, dice -> new EncodedPair<>(dice, type, callbacks));
     }
 
     @Override
     public List<Map<String, String>> run(String subject, int seed) {
+        callbacks.clear();
+        if (subject.startsWith(VARIED)) {
+            VariedDice dice = new VariedDice(subject, seed);
+            try (Pair pair = varied.get(subject.substring(VARIED.length())).apply(dice)) {
+                return new Walk(subject, pair, dice, variedMethods, callbacks).steps();
+            }
+        }
         Dice dice = new Dice(subject, seed);
         try (Pair pair = subjects.get(subject).apply(dice)) {
-            return new Walk(subject, pair, dice, methods).steps();
+            return new Walk(subject, pair, dice, methods, callbacks).steps();
         }
     }
 }

@@ -66,7 +66,7 @@ public final class Comparison {
         }
         List<Difference> differences = new ArrayList<>();
         for (String subject : chosen) {
-            int histories = seeds * WEIGHTS.getOrDefault(subject, 1);
+            int histories = seedsOf(subject, seeds) * weightOf(subject);
             for (int seed = 0; seed < histories; seed++) {
                 try {
                     differences.addAll(inHistory(subject, seed, older.run(subject, seed), newer.run(subject, seed)));
@@ -76,6 +76,21 @@ public final class Comparison {
             }
         }
         return differences;
+    }
+
+    /* Varied histories take most of the time, so their number grows more slowly beyond the five seeds of the gate. */
+    private static int seedsOf(String subject, int seeds) {
+        return subject.startsWith(AnyCalls.VARIED) ? Math.max(Math.min(seeds, 5), seeds / 3) : seeds;
+    }
+
+    private static int weightOf(String subject) {
+        if (!subject.startsWith(AnyCalls.VARIED)) {
+            return WEIGHTS.getOrDefault(subject, 1);
+        }
+        if (subject.matches(".*(record|Tree|Stock|xpiringMap)")) {
+            return 6;
+        }
+        return subject.matches(VariedDice.SINGLE_VALUES + "|.* (handle Op|column ).*") ? 1 : 2;
     }
 
     private static List<Difference> inHistory(

@@ -121,9 +121,14 @@ public final class Corrections {
                                         >= 2);
     }
 
-    /* The old result has a second copy of a long line. The new one has gained and lost only what the form has. */
+    /* The old result has a second copy of a long line. The new one has the edit of the form, and no other change. */
     private static boolean paragraphIsThereOnce(Difference it) {
-        return followsTheForm(it)
+        Matcher form = EDIT.matcher(it.of(AnyCalls.CALL));
+        return form.matches()
+                && followsTheForm(it)
+                && !it.is().equals(it.valuesBefore())
+                && without(gainedBy(form.group(1), form.group(2)), gainedBy(it.valuesBefore(), it.is()))
+                        .isEmpty()
                 && without(lettersOf(it.was()), lettersOf(it.is())).size() >= 60;
     }
 
@@ -145,10 +150,11 @@ public final class Corrections {
                 && !find(".{60}", it.of(AnyCalls.CALL)).isEmpty();
     }
 
-    /* Versions and positions differ by the characters that are no longer deleted and inserted. */
+    /* The texts are equal. Versions and positions differ by the characters that are no longer deleted and inserted. */
     private static boolean onlyTheBreakIsReplaced(Difference it) {
-        String ignored = it.aspect().equals(AnyCalls.VALUES) ? "[.,]" : "[.,\\d\\s]";
-        return rewraps(it, "(?<=[.,\\s])")
+        String ignored = "[.,\\d\\s]";
+        return List.of(AnyCalls.CALLBACKS, AnyCalls.VERSIONS).contains(it.aspect())
+                && rewraps(it, "(?<=[.,\\s])")
                 && it.is().replaceAll(ignored, "").equals(it.was().replaceAll(ignored, ""));
     }
 
@@ -198,6 +204,10 @@ public final class Corrections {
 
     private static List<String> beansIn(String text) {
         return find("<[\\w ]+>", text);
+    }
+
+    private static List<String> gainedBy(String before, String after) {
+        return without(find("(?s).", after), find("(?s).", before));
     }
 
     private static List<String> lettersOf(String text) {

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.released.calls;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** The random choices and the clock of one history. Any 30 consecutive seeds have each setting once. */
-final class Dice implements InstantSource {
+/** The random choices and the clock of one basic history. Any 30 consecutive seeds have each setting once. */
+class Dice implements InstantSource {
     private static final List<String> VALUES =
             List.of("strings", "beans", "fluent beans", "caching beans", "lazy beans");
 
@@ -16,7 +17,7 @@ final class Dice implements InstantSource {
     private final String values;
     private final boolean hasListeners;
     private final boolean clockStands;
-    private Instant now = Instant.parse("2026-05-01T00:00:00Z");
+    Instant now = Instant.parse("2026-05-01T00:00:00Z");
 
     Dice(String subject, int seed) {
         random = new SplittableRandom(((long) subject.hashCode() << 32) + seed);
@@ -31,6 +32,45 @@ final class Dice implements InstantSource {
 
     boolean hasListeners() {
         return hasListeners;
+    }
+
+    boolean isVaried() {
+        return false;
+    }
+
+    /** Draws one of several methods or edits. */
+    int favourite(int bound) {
+        return below(bound);
+    }
+
+    /** Returns the empty instance of the record that documents hold. */
+    Editable emptyRecord() {
+        return Job.EMPTY;
+    }
+
+    Object comparable() {
+        return key(9);
+    }
+
+    String piece() {
+        return oneOf(Prose.PIECES);
+    }
+
+    Instant time() {
+        return now.minusSeconds(oneIn(20) ? below(16_000) - 2000 : below(60));
+    }
+
+    Duration duration() {
+        return Duration.ofMinutes(below(90));
+    }
+
+    int steps() {
+        return 50;
+    }
+
+    /** Returns how many calls fill the object before the first step. */
+    int initialCalls() {
+        return 0;
     }
 
     int below(int bound) {

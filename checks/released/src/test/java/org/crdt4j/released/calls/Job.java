@@ -20,15 +20,22 @@ record Job(
         @MergeById("id") List<Visit> visits,
         Set<Object> tags,
         @MergeAs(Kind.COUNTER) int hours,
-        @MergeAs(Kind.TEXT) String report) {
+        @MergeAs(Kind.TEXT) String report)
+        implements Editable {
 
     static final Job EMPTY = new Job(null, List.of(), List.of(), Map.of(), List.of(), Set.of(), 0, "");
 
-    record Visit(String id, Object finding) {}
+    record Visit(String id, Object finding) implements Editable {
+        @Override
+        public Visit edited(Dice dice) {
+            return new Visit(id, dice.changed(finding));
+        }
+    }
 
     /** Returns a copy that differs in one component, or whose task was changed in place. */
-    Job edited(Dice dice) {
-        int part = dice.below(11);
+    @Override
+    public Job edited(Dice dice) {
+        int part = dice.favourite(11);
         return new Job(
                 part > 8 ? dice.changed(task) : part > 6 ? dice.value() : task,
                 part == 0 ? dice.edited(notes) : notes,

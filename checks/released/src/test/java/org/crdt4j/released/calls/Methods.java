@@ -22,12 +22,15 @@ final class Methods {
             "hashCode|toString|fork|crdtType|observe|reportDeletion|validate|join|receive.*|takeUnsent|save|spliterator|parallelStream");
 
     private static final Pattern OPERATION = Pattern.compile(".*Operation|Add|Assign");
-    private static final Pattern WRITE = Pattern.compile("(add|put|set|update|order|upkeep|undo|remove).*|at");
+    private static final Pattern WRITE = Pattern.compile("(add|put|set|update|order|upkeep|undo|remove).*|at|accept");
 
     private final Set<String> api;
+    private final boolean isVaried;
     private final Map<Class<?>, List<Method>> known = new HashMap<>();
+    private final Map<Method, Boolean> writing = new HashMap<>();
 
-    Methods(Set<String> api) {
+    Methods(Set<String> api, boolean isVaried) {
+        this.isVaried = isVaried;
         this.api = api;
     }
 
@@ -40,7 +43,7 @@ final class Methods {
                         && !waits(method)
                         && isReleased(type, signatureOf(method))) {
                     Method declared = withGenericTypes(type, method);
-                    if (Arguments.existFor(declared) && declared.trySetAccessible()) {
+                    if (Arguments.existFor(declared, isVaried) && declared.trySetAccessible()) {
                         found.put(signatureOf(method), declared);
                     }
                 }
@@ -80,6 +83,12 @@ final class Methods {
 
     static boolean makesOperation(Method method) {
         return OPERATION.matcher(method.getReturnType().getSimpleName()).matches();
+    }
+
+    List<Method> writesAmong(List<Method> methods) {
+        return methods.stream()
+                .filter(method -> writing.computeIfAbsent(method, Methods::writes))
+                .toList();
     }
 
     /** Returns whether a method probably adds content. Such methods are drawn more often, so that objects do not stay empty. */

@@ -32,7 +32,25 @@ interface Pair extends AutoCloseable {
 
     /** Makes some calls as one change, if this kind of object can do that. */
     default void together(int side, Consumer<Object> calls) {
+        change(side, calls);
+    }
+
+    /** Makes calls on the object of a side. */
+    default void change(int side, Consumer<Object> calls) {
         calls.accept(object(side));
+    }
+
+    /** Takes an operation that a side has made, if the pair has to deliver it. */
+    default void send(int side, Tagged<?> operation) {}
+
+    /** Returns what a new replica gets from a side, if this kind of pair can make one. */
+    default String copyOf(int side) {
+        return "nothing";
+    }
+
+    /** Does a random task around the object, such as saving or reopening it. Returns the name of the task and what it shows. */
+    default List<?> maintain(int side) {
+        return List.of();
     }
 
     @Override
@@ -156,8 +174,9 @@ interface Pair extends AutoCloseable {
             return replicas.get(side).delivered();
         }
 
+        @Override
         @SuppressWarnings("unchecked") // the replica of that side has made the operation
-        void send(int side, Tagged<?> operation) {
+        public void send(int side, Tagged<?> operation) {
             unsent.get(side).add((Tagged<O>) operation);
         }
 

@@ -38,6 +38,8 @@ final class Shown {
     static String of(Object value) {
         if (value instanceof CharSequence) {
             return "\"" + value + "\"";
+        } else if (value instanceof Number && !(value instanceof Integer)) {
+            return value + " as " + value.getClass().getSimpleName();
         } else if (value instanceof Crdt<?, ?> object) {
             return of(object.value());
         } else if (value instanceof OpCrdt<?, ?, ?> object) {

@@ -3,11 +3,13 @@ package org.crdt4j.released.calls;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.Policy;
 import org.crdt4j.events.Cases;
 import org.crdt4j.events.Feed;
 import org.crdt4j.events.LatestValues;
@@ -20,26 +22,27 @@ import org.crdt4j.sequence.Text;
 
 /** One random history of calls and merges at two replicas. */
 final class Walk {
-    private static final int STEPS = 50;
     private static final List<String> KEYS = List.of("a", "b", "c");
 
     private final boolean isRecord;
     private final boolean isForm;
     private final boolean isActions;
+    private final IdentityHashMap<Method, Boolean> suitable = new IdentityHashMap<>();
     private final Pair pair;
     private final Dice dice;
     private final List<Caller> callers = new ArrayList<>();
     private final List<String> calls = new ArrayList<>();
-    private final List<String> callbacks = new ArrayList<>();
+    private final List<String> callbacks;
 
-    Walk(String subject, Pair pair, Dice dice, Methods methods) {
+    Walk(String subject, Pair pair, Dice dice, Methods methods, List<String> callbacks) {
         isRecord = subject.endsWith(" record");
         isForm = subject.endsWith(" form");
         isActions = subject.endsWith(" actions");
         this.pair = pair;
         this.dice = dice;
+        this.callbacks = callbacks;
         for (int side = 0; side < 2; side++) {
-            callers.add(new Caller(dice, methods, calls, callbacks));
+            callers.add(new Caller(side, dice, methods, calls, callbacks));
         }
     }
 
@@ -47,11 +50,15 @@ final class Walk {
         prepare();
         List<Map<String, String>> steps = new ArrayList<>();
         steps.add(stepWith("nothing"));
-        while (steps.size() <= STEPS) {
+        while (steps.size() <= dice.steps()) {
             dice.advance();
             int side = dice.oneIn(3) ? 1 : 0;
             calls.add("at " + side);
             steps.add(stepWith(Shown.resultOf(() -> act(side))));
+        }
+        if (dice.isVaried()) {
+            calls.add("copy");
+            steps.add(stepWith(Shown.resultOf(() -> pair.copyOf(0))));
         }
         return steps;
     }
@@ -66,13 +73,40 @@ final class Walk {
         pair.mergeInto(1);
         for (int side = 0; side < 2; side++) {
             read(side);
+            fill(side);
             if (dice.hasListeners()) {
                 callers.get(side).listenTo(pair.object(side));
             }
         }
     }
 
+    private void fill(int side) {
+        for (int left = side == 0 ? dice.initialCalls() : 0; left > 0; left--) {
+            callbacks.add(Shown.resultOf(() -> callOnce(side)));
+        }
+    }
+
+    /* A restart replaces the object, and its listeners are gone then. */
+    private Object maintain(int side) {
+        calls.add("maintain");
+        Object before = pair.object(side);
+        List<?> shown = pair.maintain(side);
+        if (dice.hasListeners() && pair.object(side) != before) {
+            callers.get(side).listenTo(pair.object(side));
+        }
+        return shown;
+    }
+
+    private List<String> callOnce(int side) {
+        List<String> results = new ArrayList<>();
+        pair.change(side, object -> results.add(call(side, object)));
+        return results;
+    }
+
     private Object act(int side) {
+        if (dice.isVaried() && dice.oneIn(7)) {
+            return maintain(side);
+        }
         List<String> results = new ArrayList<>();
         if (dice.oneIn(6)) {
             calls.add("send");
@@ -81,15 +115,15 @@ final class Walk {
             calls.add("together");
             pair.together(side, object -> results.addAll(List.of(call(side, object), call(side, object))));
         } else {
-            results.add(call(side, pair.object(side)));
+            results.addAll(callOnce(side));
         }
         return String.join(", ", results);
     }
 
     private String call(int side, Object object) {
-        Object result = callers.get(side).callAny(object, this::suits);
-        if (pair instanceof Pair.Operations<?, ?> operations && result instanceof Tagged<?> operation) {
-            operations.send(side, operation);
+        Object result = callers.get(side).callAny(object, method -> suitable.computeIfAbsent(method, this::suits));
+        if (result instanceof Tagged<?> operation) {
+            pair.send(side, operation);
         }
         return Shown.of(result);
     }
@@ -97,11 +131,15 @@ final class Walk {
     /* Records, forms and actions need several related calls in a row, which are too rare among all methods of their objects. */
     private boolean suits(Method method) {
         List<Class<?>> types = List.of(method.getParameterTypes());
-        if (isActions) {
+        if (pair instanceof ColumnPair) { // other methods can show the random identity
+            return Methods.writes(method) && !types.contains(Runnable.class);
+        } else if (isActions) {
             return method.getName().matches("open|confirm|reject|upkeep|dueActions");
         } else if (isRecord) {
             return types.contains(Record.class)
                     || types.contains(Class.class)
+                    || types.contains(Policy.class)
+                    || (dice.isVaried() && method.getName().matches("at|update|delete"))
                     || method.getName().matches("clear|exists");
         }
         return !isForm
@@ -131,9 +169,8 @@ final class Walk {
         Object value = valueOf(object);
         Object form = value;
         if (isRecord) {
-            form = object instanceof Document plain
-                    ? plain.read(Job.class)
-                    : ((ReplicatedDocument) object).read(Job.class);
+            Class<? extends Record> type = dice.emptyRecord().getClass().asSubclass(Record.class);
+            form = object instanceof Document plain ? plain.read(type) : ((ReplicatedDocument) object).read(type);
         }
         callers.get(side).arguments.openForm(form);
         return isRecord ? List.of(form, value) : value;
