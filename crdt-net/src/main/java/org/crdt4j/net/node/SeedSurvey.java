@@ -175,6 +175,11 @@ final class SeedSurvey {
         return findings.getOrDefault(address, UNKNOWN);
     }
 
+    /** Whether all seeds together have one address, by their latest lookups. */
+    boolean hasOneAddress() {
+        return addresses.values().stream().mapToInt(List::size).sum() == 1;
+    }
+
     /** Whether the first seed leads to this node. */
     boolean isFirstSeed() {
         return addresses.values().stream()

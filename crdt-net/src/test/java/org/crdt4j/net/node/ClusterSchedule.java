@@ -23,13 +23,7 @@ final class ClusterSchedule {
     private static final int DAY_MILLIS = 86_400_000;
 
     /** The result of a schedule. */
-    record Story(
-            long traceHash,
-            long updates,
-            long frames,
-            int retired,
-            boolean formedPairs,
-            Map<Incident, Integer> incidents) {}
+    record Story(long traceHash, long updates, long frames, int retired, Map<Incident, Integer> incidents) {}
 
     private final SplittableRandom random;
     private final Faults faults;
@@ -51,7 +45,6 @@ final class ClusterSchedule {
     private final boolean knowsAll;
     private long identities = 1000;
     private int retired;
-    private boolean formedPairs;
 
     private ClusterSchedule(long seed, Faults faults, @Nullable BrokenRules broken) {
         random = new SplittableRandom(seed);
@@ -62,6 +55,7 @@ final class ClusterSchedule {
                 port -> new Participant.Real(sites.get(port - 1).open()));
         cluster.faults = faults;
         cluster.balancer = balancer(seed);
+        cluster.isRoundRobin = isRoundRobin(seed);
         if (random.nextInt(3) == 0) {
             cluster.limits = cluster.limits.withQueues(1 + random.nextInt(4), 1 << 10);
         }
@@ -97,7 +91,6 @@ final class ClusterSchedule {
                 schedule.ledger.size(),
                 schedule.cluster.frames,
                 schedule.retired,
-                schedule.formedPairs,
                 schedule.incidents);
     }
 
@@ -113,6 +106,11 @@ final class ClusterSchedule {
             case 2 -> Balancer.ADVERTISED;
             default -> Balancer.NONE;
         };
+    }
+
+    /** Returns whether the load balancer of a schedule takes the nodes in turn. */
+    static boolean isRoundRobin(long seed) {
+        return new SplittableRandom(37 * seed + 11).nextBoolean();
     }
 
     private long skew() {
@@ -211,23 +209,11 @@ final class ClusterSchedule {
                 if (cluster.now > operatorComes && incidents.containsKey(Incident.CLOCK_JUMP)) {
                     retireThoseThatNeverReturn();
                 }
-                if (cluster.now > operatorComes && isSplitIntoPairs()) {
-                    formedPairs = true;
-                    sites.get(0).crash();
-                    start(sites.get(0));
-                }
             }
             cluster.run(Duration.ofSeconds(2)); // messages that a slow node sent before it stopped may still arrive
         } while (cluster.now < end && !ConvergenceCheck.agree(sites));
         observe();
         checkers.forEach(checker -> checker.conclude(sites));
-    }
-
-    /* No node of a pair can tell that its seed is a balancer. The operator then restarts a node; see docs/operate/clustering.md. */
-    private boolean isSplitIntoPairs() {
-        return cluster.balancer != Balancer.NONE
-                && sites.stream()
-                        .allMatch(site -> site.node().engine.members().all().size() == 2);
     }
 
     /*

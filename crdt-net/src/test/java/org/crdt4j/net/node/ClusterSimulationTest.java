@@ -48,18 +48,15 @@ final class ClusterSimulationTest {
             assertTrue(
                     updates > 10L * SEEDS.length && incidents.keySet().equals(Set.of(Incident.values())),
                     () -> "the schedules do not put the cluster to the test");
-            assertTrue(
+            assertEquals(
+                    2,
                     LongStream.of(SEEDS)
-                            .anyMatch(seed -> ClusterSchedule.balancer(seed) == SimulatedCluster.Balancer.HIDES_SOURCE),
-                    "no schedule has a load balancer that hides the source");
+                            .filter(seed -> ClusterSchedule.balancer(seed) == SimulatedCluster.Balancer.HIDES_SOURCE)
+                            .mapToObj(ClusterSchedule::isRoundRobin)
+                            .distinct()
+                            .count(),
+                    "a random balancer and a round robin have to hide the source");
         }
-    }
-
-    /* This is a known limit, which the page on clustering states. */
-    @Test
-    @Tag("slow")
-    void nodesThatStartTogetherBehindABalancer_canStayInPairs_untilOneRestarts() {
-        assertTrue(run(10_564_543).formedPairs());
     }
 
     private static List<ClusterSchedule.Story> runInParallel(long... seeds) {

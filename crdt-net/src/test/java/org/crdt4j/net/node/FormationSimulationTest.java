@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.crdt4j.house.Scale;
@@ -92,6 +93,30 @@ final class FormationSimulationTest {
     }
 
     // --- load balancers
+
+    @Test
+    void onlySeed_isDialedAboutTwiceAMinute_andKeepsItsLink() {
+        startAtTheFirst(2);
+        Link first = link(running.get(1), running.get(0));
+        long dials = dialsInTenMinutes();
+        assertTrue(dials >= 15 && dials <= 25, () -> dials + " dials");
+        assertSame(first, link(running.get(1), running.get(0)));
+        assertEquals(List.of(), warnings());
+    }
+
+    @Test
+    void onlySeed_isNotDialedAgain_besideAPeerThatMayReplaceItsLink() {
+        start().capabilities = Set.of();
+        start(1);
+        assertEquals(0, dialsInTenMinutes());
+    }
+
+    private long dialsInTenMinutes() {
+        cluster.run(MINUTE);
+        long before = cluster.dials;
+        cluster.run(Duration.ofMinutes(10));
+        return cluster.dials - before;
+    }
 
     @ParameterizedTest
     @EnumSource(names = {"ADVERTISED", "HIDES_SOURCE"})
@@ -195,7 +220,7 @@ final class FormationSimulationTest {
     void seedThatRestartsWithANewIdentity_isNotTakenForABalancer() {
         List<Integer> identities = new ArrayList<>(List.of(1, 2, 3, 4));
         cluster = new SimulatedCluster<>(0, port -> new FakeReplica(identities.remove(0)));
-        startAtTheFirst(3);
+        running.addAll(cluster.mesh(3));
         cluster.run(Duration.ofSeconds(10));
         running.get(0).crash();
         running.set(0, cluster.add(1));

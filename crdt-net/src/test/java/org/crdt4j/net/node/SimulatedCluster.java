@@ -50,7 +50,7 @@ final class SimulatedCluster<P extends Participant> {
         }
     }
 
-    /** How nodes use a load balancer, which leads each connection to a random running node, and shows its own address as the source. */
+    /** How nodes use a load balancer, which leads each connection to a running node, and shows its own address as the source. */
     enum Balancer {
         /** Nodes dial the seeds that a test gives them. */
         NONE,
@@ -88,6 +88,17 @@ final class SimulatedCluster<P extends Participant> {
     NodeLimits limits = NodeLimits.standard();
     Faults faults = Faults.none();
     Balancer balancer = Balancer.NONE;
+
+    /** Whether the balancer takes the running nodes in turn, and not at random. */
+    boolean isRoundRobin;
+
+    private int turn;
+
+    /** While this is set, the balancer leads the first two nodes to each other, the next two to each other, and so on. */
+    boolean isPairing;
+
+    /** Whether nodes tell each other if they have the data. Otherwise each takes its first peer for one that has it. */
+    boolean announcesStages;
 
     /**
      * The share of frames that a connection has to retransmit, from 0 to 1: the frame and all later ones are delayed. This is the effect of
@@ -285,7 +296,7 @@ final class SimulatedCluster<P extends Participant> {
         if (!from.up) {
             return;
         }
-        SimulatedNode<P> to = address.equals(BALANCER) ? behindBalancer() : nodes.get(address);
+        SimulatedNode<P> to = address.equals(BALANCER) ? behindBalancer(from) : nodes.get(address);
         boolean isHidden = to != null && to.privateNetwork != 0 && to.privateNetwork != from.privateNetwork;
         if (to == null || isHidden || !to.up || !passes(from, to) || !passes(to, from)) {
             if (dialing.isZero()) {
@@ -311,10 +322,13 @@ final class SimulatedCluster<P extends Participant> {
         from.pump(near);
     }
 
-    private SimulatedNode<P> behindBalancer() {
+    private SimulatedNode<P> behindBalancer(SimulatedNode<P> client) {
         List<SimulatedNode<P>> running =
                 nodes.values().stream().filter(node -> node.up).toList();
-        return running.get(random.nextInt(running.size()));
+        if (isPairing) {
+            return running.get(running.indexOf(client) ^ 1);
+        }
+        return running.get(isRoundRobin ? turn++ % running.size() : random.nextInt(running.size()));
     }
 
     /** Sends bytes from a stranger over a connection of its own. */

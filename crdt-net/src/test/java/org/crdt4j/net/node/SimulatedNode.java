@@ -23,6 +23,7 @@ import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.LinkMessage.Receipt;
 import org.crdt4j.net.message.RefusedException;
+import org.crdt4j.net.message.StatusFormat;
 import org.crdt4j.net.node.SimulatedCluster.Balancer;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
@@ -51,6 +52,10 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     final List<String> warnings = new ArrayList<>();
 
     private final FormationLog log = new FormationLog(warnings::add);
+
+    /** What it announces to its peers. */
+    Set<LinkCapability> capabilities =
+            Set.of(LinkCapability.PACKED_RECEIPTS, LinkCapability.FAREWELLS, LinkCapability.KEEPS_LINK);
 
     boolean slow;
     boolean up = true;
@@ -345,10 +350,8 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             try {
                 boolean wasEstablished = end.link.established;
                 data[0] = engine.received(end.link, message, cluster.now);
-                if (end.link.established && !wasEstablished && end.other != null) { // in place of the capabilities
-                    end.link.hasStorage = !end.other.node.replica.isEphemeral();
-                    end.link.capabilities = Set.of(LinkCapability.PACKED_RECEIPTS, LinkCapability.FAREWELLS);
-                    engine.receipts().announced(end.link, true);
+                if (end.link.established && !wasEstablished && end.other != null) {
+                    learnCapabilities(end.link, end.other.node);
                     end.other.isIdentityDue = engine.receipts().distance() == 0;
                 } else if (end.isIdentityDue && wasEstablished) {
                     end.isIdentityDue = false;
@@ -365,6 +368,21 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         if (whole != null) {
             use(end, whole);
             end.assembler.release();
+        }
+    }
+
+    /* Takes the place of the message with which a peer announces them. */
+    private void learnCapabilities(Link link, SimulatedNode<P> peer) {
+        link.hasStorage = !peer.replica.isEphemeral();
+        link.capabilities = peer.capabilities;
+        engine.receipts().announced(link, true);
+        if (cluster.announcesStages) {
+            engine.peers()
+                    .announced(
+                            link,
+                            new StatusFormat.Announced(
+                                    peer.engine.peers().readiness().stage(), !link.hasStorage),
+                            cluster.now);
         }
     }
 
