@@ -22,7 +22,7 @@ sealed interface Action {
     /** Have the replica retire members that have been absent for long. */
     record Retire(List<ReplicaId> members) implements Action {}
 
-    /** Log why the cluster does not form as it should. */
+    /** Log how the cluster forms, or why it does not. */
     record Warn(Consumer<FormationLog> entry) implements Action {}
 
     /** Tell a call that has waited for peers how many it has reached. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,15 @@ final class ConnectionThreads {
             }
         } finally {
             assembler.release();
+            noteMissingAnswer();
             end();
+        }
+    }
+
+    /* A load balancer without a target accepts a connection and closes it, which is neither a failed dial nor a refusal. */
+    private void noteMissingAnswer() {
+        if (link.dialed && link.phase == Link.Phase.GREETING) {
+            driver.log().unreachable(link.remote, new EOFException("the connection ended before a node answered"));
         }
     }
 
@@ -183,6 +192,9 @@ final class ConnectionThreads {
     }
 
     private void take(LinkMessage message) throws RefusedException {
+        if (message instanceof LinkMessage.Bye && link.hasAnnounced) {
+            driver.log().company().saidFarewell(link.peerId(), link.hasStorage);
+        }
         if (message instanceof LinkMessage.Capabilities capabilities && link.established) {
             learn(capabilities.parameters());
         } else if (!isOfOtherCluster(message)) {

@@ -158,6 +158,9 @@ final class Driver {
         VersionVector events = participant().events();
         long remaining = stepFor((engine, now) -> engine.departure().remaining(events));
         if (remaining > 0) {
+            if (isReplicaClosed && participant().isEphemeral()) {
+                log.outlivesReplica();
+            }
             boolean isLast = stepFor((engine, now) -> engine.departure().outcome() == Departure.Outcome.LAST);
             log.stopsWith(remaining, isLast, !participant().isEphemeral());
         }
@@ -390,6 +393,9 @@ final class Driver {
                     leaveIfReplicaIsClosed();
                     participant().tick();
                     retireUnused();
+                    if (readiness().hasData()) {
+                        log.company().isReadyWith(config().seeds());
+                    }
                 }
             } catch (InterruptedException | RuntimeException e) {
                 isDefect("the upkeep of the replica", e);

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.internal.BoundedMap;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
@@ -34,12 +35,14 @@ final class FormationLog {
     record Unlinked(MemberStatus member, long nanos) {}
 
     private final Consumer<String> warnings;
+    private final Consumer<String> notes;
     private final Lock lock = new RetryingLock();
 
     /** Why the latest dial of an address has failed; empty if it has opened a connection. */
     private final Map<PeerAddress, String> failures = new BoundedMap<>(REMEMBERED);
 
-    FormationLog(Consumer<String> warnings) {
+    FormationLog(Consumer<String> warnings, Consumer<String> notes) {
+        this.notes = notes;
         this.warnings = warnings;
     }
 
@@ -105,6 +108,21 @@ final class FormationLog {
                 + " had no address or refused the connection. That is expected at the first start, but a failure of DNS or a firewall"
                 + " that rejects connections looks the same. If the cluster exists already, this node is ready without its data. To"
                 + " prevent that, set joinOnly() once the cluster runs");
+    }
+
+    /** This is no warning, since each first start looks the same. */
+    void foundsAmongEmptySeeds() {
+        notes.accept(
+                "starts without data, because none of its seeds has any. That is expected at the first start. Otherwise check the seeds"
+                        + " and the volumes, and never stop all nodes that have no storage at once. With joinOnly(), a node waits for the data instead");
+    }
+
+    void hasAnotherStorage(String name, ReplicaId earlier) {
+        warnings.accept(NodeLog.printable(name)
+                + " has returned with a new replica ID. Unless its own log says that it keeps its data, it has"
+                + " started on another or an empty directory, and the changes that only its earlier storage has are missing. Give it an"
+                + " absolute path on a volume that outlasts the process. If the earlier storage is gone, retire "
+                + earlier);
     }
 
     void listensOnLoopback(PeerAddress listen, String evidence) {

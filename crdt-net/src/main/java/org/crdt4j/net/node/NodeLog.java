@@ -51,7 +51,9 @@ final class NodeLog implements NodeListener {
         this.cluster = cluster;
         this.now = now;
         company = new ClusterLog(LOGGER, name, now);
-        formation = new FormationLog(warning -> LOGGER.log(Level.WARNING, "{0}: {1}", name, warning));
+        formation = new FormationLog(
+                warning -> LOGGER.log(Level.WARNING, "{0}: {1}", name, warning),
+                note -> LOGGER.log(Level.INFO, "{0}: {1}", name, note));
     }
 
     @Override
@@ -117,7 +119,13 @@ final class NodeLog implements NodeListener {
     void refused(Link link, RejectReason reason, @Nullable String what) {
         if (isNews(reason.toString(), link.remote)) {
             LOGGER.log(
-                    Level.WARNING, "{0}: refused {1}, {2}: {3}", name, link, reason, printable(String.valueOf(what)));
+                    Level.WARNING,
+                    "{0}: refused {1}, {2}: {3}{4}",
+                    name,
+                    link,
+                    reason,
+                    printable(String.valueOf(what)),
+                    Remedies.after(reason));
         }
     }
 
@@ -126,22 +134,23 @@ final class NodeLog implements NodeListener {
         if (isNews(by(reason), link.remote)) {
             LOGGER.log(
                     level(reason),
-                    "{0}: was refused by {1}: {2}, {3}",
+                    "{0}: was refused by {1}: {2}, {3}{4}",
                     name,
                     link.remote,
                     reason,
-                    printable(String.valueOf(what)));
+                    printable(String.valueOf(what)),
+                    Remedies.after(reason));
         }
     }
 
     @Override
     public void rejected(RejectReason reason, String remote) {
         if (isNews(reason.toString(), PeerAddress.parse(remote))) {
-            String format = LOST.contains(reason) ? "{0}: lost the link with {1}: {2}" : "{0}: refused {1}: {2}";
+            String format = LOST.contains(reason) ? "{0}: lost the link with {1}: {2}" : "{0}: refused {1}: {2}{3}";
             if (reason == RejectReason.LATE_HANDSHAKE) {
                 format = "{0}: closed the connection with {1}, which did not complete the handshake in time: {2}";
             }
-            LOGGER.log(level(reason), format, name, remote, reason);
+            LOGGER.log(level(reason), format, name, remote, reason, Remedies.after(reason));
         }
     }
 
@@ -151,7 +160,7 @@ final class NodeLog implements NodeListener {
             String format = LOST.contains(reason)
                     ? "{0}: lost the link, which {1} closed: {2}"
                     : "{0}: was refused by {1}: {2}{3}";
-            LOGGER.log(level(reason), format, name, remote, reason, meaning(reason));
+            LOGGER.log(level(reason), format, name, remote, reason, meaning(reason) + Remedies.after(reason));
         }
     }
 
@@ -208,6 +217,10 @@ final class NodeLog implements NodeListener {
                 () -> name + ": no answer from " + seed + ": " + printable(String.valueOf(e.getMessage())));
     }
 
+    ClusterLog company() {
+        return company;
+    }
+
     FormationLog formation() {
         return formation;
     }
@@ -240,6 +253,9 @@ final class NodeLog implements NodeListener {
     }
 
     void outlivesReplica() {
+        if (!isFirst("outlives")) {
+            return;
+        }
         LOGGER.log(
                 Level.WARNING,
                 "{0}: disconnects, because its replica is closed. End the node before the replica, so that it can hand over its changes",
@@ -258,7 +274,7 @@ final class NodeLog implements NodeListener {
                 isLast ? "it knows no node that stays" : "no node that stays has answered in time",
                 isStored
                         ? "They are in its storage, and spread when it starts again"
-                        : "It has no storage, so they may be lost");
+                        : "It has no storage, so they may be lost. Keep another node running and reachable, or use a storage");
     }
 
     private boolean isNews(String kind, PeerAddress remote) {

@@ -45,6 +45,7 @@ final class Peers {
     private final Absences absences;
     private final Receipts receipts;
     private final Departure departure;
+    private final ReplacedStorages replacedStorages;
     private final ReplicaId self;
     private final Map<ReplicaId, Boolean> linkedBefore = new BoundedMap<>(REMEMBERED);
     private boolean metItself;
@@ -65,6 +66,7 @@ final class Peers {
         absences = config.absences();
         receipts = new Receipts(roster, members, readiness, outputs);
         departure = new Departure(config, random, outputs, roster, seeds, members, receipts, readiness);
+        replacedStorages = new ReplacedStorages(self.name(), roster, outputs);
         this.self = self.replica();
     }
 
@@ -145,6 +147,8 @@ final class Peers {
         if (theirs.isEphemeral()) {
             absences.met(peer.replica(), now);
             outputs.deadlineMoved();
+        } else if (!members.isLargeCluster()) {
+            replacedStorages.met(peer);
         }
         readiness.told(link, theirs.stage(), true, now);
         link.report(new LinkMessage.Status(readiness.stage(), absences.toTell(members::isHealthy, now)));

@@ -39,7 +39,10 @@ record SeedDiscovery(Transport carrier, Callable<? extends Collection<String>> f
     /* A failure is wrapped, since a ConnectException of a registry must not count as a seed that is down. */
     private List<PeerAddress> seeds() throws IOException {
         try {
-            return function.call().stream().map(PeerAddress::parse).toList();
+            return function.call().stream()
+                    .map(String::strip)
+                    .map(PeerAddress::parse)
+                    .toList();
         } catch (Exception | Error e) {
             throw new IOException(e);
         }

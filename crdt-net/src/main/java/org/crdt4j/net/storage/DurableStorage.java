@@ -142,6 +142,9 @@ public final class DurableStorage implements Storage {
         try {
             DurableStorage storage = new DurableStorage(new Directory(directory), durability, disk, lock);
             opened = true;
+            if (storage.generation == 0) {
+                IdentityWarnings.logNew(directory);
+            }
             IdentityWarnings.log(directory, storage.isCopy(), storage.mayBeEarlier(), storage.mayHaveForgotten());
             return storage;
         } finally {

@@ -12,6 +12,15 @@ final class IdentityWarnings {
 
     private IdentityWarnings() {}
 
+    /** This is no warning, since each first start looks the same. */
+    static void logNew(Path directory) {
+        LOGGER.log(
+                Level.INFO,
+                "a new storage begins in {0}. If this is not the first start, check {1}that the volume is mounted there",
+                directory.toAbsolutePath(),
+                directory.isAbsolute() ? "" : "the working directory, and ");
+    }
+
     static void log(Path directory, boolean isCopy, boolean mayBeEarlier, boolean mayHaveForgotten) {
         if (isCopy) {
             LOGGER.log(
@@ -23,7 +32,8 @@ final class IdentityWarnings {
                     Level.WARNING,
                     "{0} was in use when the machine stopped, or its files were changed since, or it was on another"
                             + " machine. So this may be a restored earlier state: its replica keeps the data"
-                            + " and takes a new identity",
+                            + " and takes a new identity. If this follows each kill, let nothing change the owner or the permissions"
+                            + " of its files; in Kubernetes, set fsGroupChangePolicy to OnRootMismatch",
                     directory);
         } else if (mayHaveForgotten) {
             LOGGER.log(

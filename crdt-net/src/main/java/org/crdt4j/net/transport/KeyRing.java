@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.transport;
 
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.crdt4j.net.security.SecretHandshake;
 
 /**
@@ -16,6 +19,10 @@ import org.crdt4j.net.security.SecretHandshake;
 public final class KeyRing {
     /** The fewest bytes of a secret. */
     public static final int SHORTEST = 16;
+
+    /** A variable as Spring, a shell, Kubernetes or a template writes it. */
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\$\\{[ -~]+}|\\$\\([ -~]+\\)|\\$[A-Z_]+|\\{\\{[ -~]+}}");
 
     private final List<byte[]> secrets = new ArrayList<>();
 
@@ -56,6 +63,21 @@ public final class KeyRing {
                     "a ring holds at most " + SecretHandshake.MAX_SECRETS + " secrets; remove one");
         }
         secrets.add(secret.clone());
+        warnOfPlaceholder(secret);
+    }
+
+    private static void warnOfPlaceholder(byte[] secret) {
+        boolean mayBeOne = secret[0] == '$' || secret[0] == '{'; // other secrets are not copied into a string
+        if (mayBeOne
+                && PLACEHOLDER
+                        .matcher(new String(secret, StandardCharsets.US_ASCII).strip())
+                        .matches()) {
+            System.getLogger("org.crdt4j.net")
+                    .log(
+                            Level.WARNING,
+                            "a secret looks like a placeholder that was not replaced, so others can guess it."
+                                    + " Set its variable at all nodes, for example to the output of \"openssl rand -hex 32\"");
+        }
     }
 
     /**

@@ -164,7 +164,7 @@ final class FormationLogTest {
     })
     void remedyForASeed_followsItsLatestFailure(boolean connects, RejectReason reason, String cause, String remedy) {
         List<String> lines = new ArrayList<>();
-        FormationLog log = new FormationLog(lines::add);
+        FormationLog log = new FormationLog(lines::add, lines::add);
         PeerAddress seed = new PeerAddress("seed", 7400);
         log.dialed(seed, connects ? null : new SocketException("no route"));
         log.waitsForSilentSeeds(List.of(seed), reason == null ? Map.of() : Map.of(seed, reason), 0);

@@ -2,6 +2,7 @@
 package org.crdt4j.net.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.text.MessageFormat;
@@ -19,6 +20,9 @@ import org.crdt4j.net.transport.PeerAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class NodeLogTest {
     private static final Logger LOGGER = Logger.getLogger("org.crdt4j.net");
@@ -65,9 +69,11 @@ final class NodeLogTest {
         log.rejected(RejectReason.WRONG_CLUSTER, "10.0.0.1:5003");
         assertEquals(
                 List.of(
-                        "WARNING shop: refused 10.0.0.1:5000: WRONG_CLUSTER",
-                        "WARNING shop: refused [::1]:5000: WRONG_CLUSTER",
-                        "WARNING shop: refused 10.0.0.1:5003: WRONG_CLUSTER"),
+                        "WARNING shop: refused 10.0.0.1:5000: WRONG_CLUSTER"
+                                + Remedies.after(RejectReason.WRONG_CLUSTER),
+                        "WARNING shop: refused [::1]:5000: WRONG_CLUSTER" + Remedies.after(RejectReason.WRONG_CLUSTER),
+                        "WARNING shop: refused 10.0.0.1:5003: WRONG_CLUSTER"
+                                + Remedies.after(RejectReason.WRONG_CLUSTER)),
                 lines);
     }
 
@@ -81,7 +87,10 @@ final class NodeLogTest {
     void whoIsRefused_isToldToo() {
         log.rejectedBy(RejectReason.DUPLICATE_REPLICA, "10.0.0.1:7400");
         log.rejectedBy(RejectReason.DUPLICATE_REPLICA, "10.0.0.1:7400");
-        assertEquals(List.of("WARNING shop: was refused by 10.0.0.1:7400: DUPLICATE_REPLICA"), lines);
+        assertEquals(
+                List.of("WARNING shop: was refused by 10.0.0.1:7400: DUPLICATE_REPLICA"
+                        + Remedies.after(RejectReason.DUPLICATE_REPLICA)),
+                lines);
     }
 
     @Test
@@ -98,7 +107,10 @@ final class NodeLogTest {
     void peerThatRefuses_isLoggedOnceForEachHost_whateverThePort() {
         log.rejectedBy(RejectReason.BAD_CERTIFICATE, "10.0.0.1:53001");
         log.rejectedBy(RejectReason.BAD_CERTIFICATE, "10.0.0.1:53002");
-        assertEquals(List.of("WARNING shop: was refused by 10.0.0.1:53001: BAD_CERTIFICATE"), lines);
+        assertEquals(
+                List.of("WARNING shop: was refused by 10.0.0.1:53001: BAD_CERTIFICATE"
+                        + Remedies.after(RejectReason.BAD_CERTIFICATE)),
+                lines);
     }
 
     @Test
@@ -129,7 +141,7 @@ final class NodeLogTest {
         log.rejectedBy(RejectReason.WRONG_CLUSTER, "10.0.0.1:7400");
         assertEquals(
                 List.of("WARNING shop: was refused by 10.0.0.1:7400: WRONG_CLUSTER, it does not belong to the cluster"
-                        + " \"eu\""),
+                        + " \"eu\". Give all nodes the same name of the cluster, or correct the seeds"),
                 lines);
     }
 
@@ -145,7 +157,8 @@ final class NodeLogTest {
         log.linked(ReplicaId.of(2), "asia");
         assertEquals(
                 List.of(
-                        "WARNING shop: no peer for 10 s; no answer from 10.0.0.1:7400: Connection refused",
+                        "WARNING shop: no peer for 10 s; no answer from 10.0.0.1:7400: Connection refused. Check that the seeds name"
+                                + " running nodes at the ports of their gossip, and that the firewall admits this node",
                         "INFO shop: linked with a first peer, us"),
                 lines);
     }
@@ -173,9 +186,47 @@ final class NodeLogTest {
         log.memberChanged(member(2, MemberState.LEFT));
         assertEquals(
                 List.of(
-                        "WARNING shop: us at 10.0.0.1:7400 no longer answers, and is considered dead",
+                        "WARNING shop: us at 10.0.0.1:7400 no longer answers, and is considered dead. Check its process and the network."
+                                + " If it was stopped on purpose, let a shutdown hook end its node, and give it the time for that."
+                                + " If its storage is gone, retire " + ReplicaId.of(2),
                         "INFO shop: us at 10.0.0.1:7400 is back"),
                 lines);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, false, INFO .* was closed.*retire .*",
+        "false, false, WARNING .* was closed.*leave\\(\\)",
+        "true, true, WARNING .* no longer answers.*"
+    })
+    void deathAfterAFarewell_isAWarning_unlessTheMemberCanReturnWithItsStorage(
+            boolean hasStorage, boolean hasReturned, String expected) {
+        log.memberChanged(member(2, MemberState.ALIVE));
+        log.company().saidFarewell(ReplicaId.of(2), hasStorage);
+        if (hasReturned) {
+            log.linked(ReplicaId.of(2), "us");
+            lines.clear();
+        }
+        log.memberChanged(member(2, MemberState.DEAD));
+        assertTrue(String.join("\n", lines).matches(expected), lines::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readyNode_saysOnceThatItNeverHadAPeer(boolean hadPeer) {
+        log.company().isReadyWith(List.of());
+        assertEquals(List.of(), lines);
+        if (hadPeer) {
+            log.linked(ReplicaId.of(1), "us");
+            log.unlinked(ReplicaId.of(1), "us");
+            lines.clear();
+        }
+        now = TimeUnit.SECONDS.toNanos(20);
+        log.company().isReadyWith(List.of());
+        log.company().isReadyWith(List.of());
+        assertTrue(
+                String.join("\n", lines).matches(hadPeer ? "" : "INFO shop: is ready, .* it has no seeds.*"),
+                lines::toString);
     }
 
     private static MemberStatus member(long id, MemberState state) {

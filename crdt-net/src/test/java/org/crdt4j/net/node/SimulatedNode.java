@@ -48,10 +48,10 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     /** The private network that it is in, from outside of which it cannot be dialed; 0 for none. */
     int privateNetwork;
 
-    /** What its {@link FormationLog} has written. */
+    /** The warnings of its {@link FormationLog}. */
     final List<String> warnings = new ArrayList<>();
 
-    private final FormationLog log = new FormationLog(warnings::add);
+    private final FormationLog log = new FormationLog(warnings::add, note -> {});
 
     /** What it announces to its peers. */
     Set<LinkCapability> capabilities =
