@@ -66,7 +66,11 @@ class CacheConfiguration {
         }
         CrdtProperties.Cache settings = properties.cache();
         ReplicatedCacheManager manager = new ReplicatedCacheManager(
-                carriers, settings.sizesIn(environment), settings.timesIn(environment), settings.nonTransactional());
+                carriers,
+                settings.sizesIn(environment),
+                settings.timesIn(environment),
+                settings.nonTransactional(),
+                carrier -> new NodesHaveData(carrier, beans));
         Binder.get(environment)
                 .bind("spring.cache.cache-names", Bindable.listOf(String.class))
                 .ifBound(names -> names.forEach(manager::getCache));

@@ -4,6 +4,7 @@ package org.crdt4j.spring.cache;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.map.MultiMap;
 import org.crdt4j.replica.ObjectChange;
@@ -32,6 +35,7 @@ final class OtherInstances {
     private static final String NAMES = "crdt4j/caches";
 
     private final List<ReplicaObjects> carriers;
+    private final IdentityHashMap<ReplicaObjects, HeldWrites> heldWrites = new IdentityHashMap<>();
     private final Map<String, Invalidations> invalidations = new ConcurrentHashMap<>();
     private final Set<String> announced = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable Runnable> firstCheck = new AtomicReference<>();
@@ -40,13 +44,18 @@ final class OtherInstances {
      * Listens for all caches at once, because a transaction may be older than the first use of a cache. That also loads a space and keeps
      * it loaded, so no request waits for it.
      */
-    OtherInstances(List<ReplicaObjects> carriers) {
+    OtherInstances(List<ReplicaObjects> carriers, Function<Replica, BooleanSupplier> hasData) {
         this.carriers = List.copyOf(carriers);
         for (ReplicaObjects carrier : carriers) {
             if (carrier instanceof Space space) {
                 space.onChange(PREFIX, this::receive);
             } else {
-                ((Replica) carrier).onChange(PREFIX, this::receive);
+                Replica replica = (Replica) carrier;
+                replica.onChange(PREFIX, this::receive);
+                heldWrites.put(
+                        replica,
+                        new HeldWrites(
+                                replica, hasData.apply(replica), (cache, groups) -> write(replica, cache, groups)));
             }
         }
     }
@@ -74,14 +83,30 @@ final class OtherInstances {
         if (check != null) {
             ForkJoinPool.commonPool().execute(check); // the caller may hold the lock of the replica
         }
-        long token = ThreadLocalRandom.current().nextLong();
+        send(cache, groups);
+    }
+
+    private void send(String cache, Set<Integer> groups) {
         for (ReplicaObjects carrier : carriers) {
+            HeldWrites held = heldWrites.get(carrier);
+            if (held == null || !held.hold(cache, groups)) {
+                write(carrier, cache, groups);
+            }
+        }
+    }
+
+    /** Invalidates some groups, which also makes the cache known. Without groups, it only announces the cache. */
+    private static void write(ReplicaObjects carrier, String cache, Set<Integer> groups) {
+        if (!groups.isEmpty()) {
+            long token = ThreadLocalRandom.current().nextLong();
             carrier.object(PREFIX + cache, MultiMap.<Integer, Long>type()).update(tokens -> {
                 for (int group : groups) {
                     tokens.removeAll(group);
                     tokens.put(group, token);
                 }
             });
+        } else if (!carrier.set(NAMES).contains(cache)) {
+            carrier.set(NAMES).add(cache);
         }
     }
 
@@ -91,11 +116,7 @@ final class OtherInstances {
             return;
         }
         try {
-            for (ReplicaObjects carrier : carriers) {
-                if (!carrier.set(NAMES).contains(cache)) {
-                    carrier.set(NAMES).add(cache);
-                }
-            }
+            send(cache, Set.of());
             announced.add(cache);
         } catch (RuntimeException refusal) {
             LOGGER.log(Level.DEBUG, "the other instances cannot be told of the cache " + cache + " now", refusal);

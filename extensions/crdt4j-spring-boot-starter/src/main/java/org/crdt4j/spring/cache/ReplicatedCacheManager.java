@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -57,7 +59,21 @@ public final class ReplicatedCacheManager implements CacheManager {
             ToLongFunction<String> sizes,
             Function<String, Duration> lifetimes,
             Collection<String> nonTransactional) {
-        others = new OtherInstances(carriers);
+        this(carriers, sizes, lifetimes, nonTransactional, replica -> () -> true);
+    }
+
+    /**
+     * Creates a manager that writes nothing to the empty storage of a replica until its node has the data.
+     *
+     * @param hasData gives for a replica the test whether its node has the data
+     */
+    public ReplicatedCacheManager(
+            List<ReplicaObjects> carriers,
+            ToLongFunction<String> sizes,
+            Function<String, Duration> lifetimes,
+            Collection<String> nonTransactional,
+            Function<Replica, BooleanSupplier> hasData) {
+        others = new OtherInstances(carriers, hasData);
         this.sizes = sizes;
         this.lifetimes = lifetimes;
         this.nonTransactional = Set.copyOf(nonTransactional);
