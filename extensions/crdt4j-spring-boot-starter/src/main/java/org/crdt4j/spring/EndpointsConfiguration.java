@@ -18,11 +18,15 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** The WebSockets for clients of spaces and for editors. Neither starts without a bean that decides on access. */
 @Configuration(proxyBeanMethods = false)
@@ -32,8 +36,32 @@ class EndpointsConfiguration {
     private static final String EDITORS = "crdt4j.editors.path";
     private static final String YJS = "org.crdt4j.yjs.endpoint.YEditors";
 
+    static final class HasClients implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return hasPath(context, CLIENTS);
+        }
+    }
+
+    static final class HasEditors implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return hasPath(context, EDITORS);
+        }
+    }
+
+    /* Unlike ConditionalOnProperty, this accepts a placeholder that has no value yet during ahead-of-time processing. */
+    private static boolean hasPath(ConditionContext context, String property) {
+        return !"false"
+                .equalsIgnoreCase(Binder.get(context.getEnvironment())
+                        .bind(property, String.class)
+                        .orElse("false"));
+    }
+
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnProperty(CLIENTS)
+    @Conditional(HasClients.class)
     static class Clients {
 
         @Bean
@@ -54,7 +82,7 @@ class EndpointsConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnProperty(EDITORS)
+    @Conditional(HasEditors.class)
     @ConditionalOnClass(name = YJS)
     static class Editors {
 
@@ -92,7 +120,7 @@ class EndpointsConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnProperty(CLIENTS)
+    @Conditional(HasClients.class)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
     static class ClientsServlet {
 
@@ -104,7 +132,7 @@ class EndpointsConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnProperty(EDITORS)
+    @Conditional(HasEditors.class)
     @ConditionalOnClass(name = YJS)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
     static class EditorsServlet {
@@ -124,6 +152,7 @@ class EndpointsConfiguration {
 
         static ServletRegistrationBean<SocketServlet> of(
                 SocketEndpoint endpoint, String property, @Nullable String path, List<String> origins) {
+            Placeholders.requireResolved(property, String.valueOf(path));
             if (path == null || !path.startsWith("/") || path.endsWith("/") || path.contains("*")) {
                 throw new IllegalArgumentException(property + " must be a path such as /shared, not '" + path + "'");
             }
@@ -136,7 +165,7 @@ class EndpointsConfiguration {
     }
 
     @Bean
-    @ConditionalOnProperty(EDITORS)
+    @Conditional(HasEditors.class)
     @ConditionalOnMissingClass(YJS)
     SmartInitializingSingleton crdt4jEditorsWithoutYjs() {
         throw new IllegalStateException(EDITORS + " needs the dependency org.crdt4j:crdt-yjs");

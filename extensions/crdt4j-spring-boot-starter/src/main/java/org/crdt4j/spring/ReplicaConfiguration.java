@@ -79,9 +79,15 @@ class ReplicaConfiguration {
         });
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         if (directory != null) {
-            builder.storage(DurableStorage.open(directory, properties.storage().durability()));
+            builder.storage(DurableStorage.open(
+                    StorageDirectory.choose(directory, environment),
+                    properties.storage().durability()));
         }
-        return builder.open();
+        Replica replica = builder.open();
+        if (directory == null && replica.succession().isEphemeral()) {
+            StorageDirectory.warnOfEmptyVariable(environment);
+        }
+        return replica;
     }
 
     @Bean
@@ -151,6 +157,7 @@ class ReplicaConfiguration {
             builder.advertise(advertised.host(), advertised.port());
         }
         if (!settings.secrets().isEmpty()) {
+            settings.secrets().forEach(secret -> Placeholders.requireResolved("crdt4j.node.secrets", secret));
             builder.secrets(KeyRing.of(settings.secrets().stream()
                     .map(secret -> secret.strip().getBytes(StandardCharsets.UTF_8))
                     .toArray(byte[][]::new)));

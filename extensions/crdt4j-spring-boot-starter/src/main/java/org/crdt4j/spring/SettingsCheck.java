@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.spaces.Spaces;
+import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
@@ -46,6 +48,17 @@ final class SettingsCheck {
         }
     }
 
+    private static final List<String> OF_SPACES_BUILDER = List.of(
+            "memory",
+            "unload-after",
+            "lease",
+            "poll-every",
+            "patience",
+            "reclaim-rights-after-restore",
+            "take-over-expiry",
+            "keep-history",
+            "keep-history-for");
+
     private final Environment environment;
     private final List<Written> written = new ArrayList<>();
     private final Set<String> warnings = new TreeSet<>();
@@ -56,7 +69,8 @@ final class SettingsCheck {
             for (String text : source.getPropertyNames()) {
                 Written name =
                         new Written(text, source instanceof SystemEnvironmentPropertySource && !text.contains("."));
-                if ((name.isBelow("crdt4j") || name.isBelow("spring.cache")) && !"".equals(source.getProperty(text))) {
+                if (Stream.of("crdt4j", "spring.crdt4j", "spring.cache").anyMatch(name::isBelow)
+                        && !"".equals(source.getProperty(text))) {
                     written.add(name);
                 }
             }
@@ -70,7 +84,10 @@ final class SettingsCheck {
                         && !isKnown(name, "crdt4j", CrdtProperties.class)
                         && !check.isOfKubernetes(name),
                 "is unknown to the starter; check its spelling");
+        check.warn(name -> name.isBelow("spring.crdt4j"), "has no effect; move crdt4j out of spring, to the top level");
+        check.checkVariables(beans);
         check.checkTimesToLive(beans);
+        String when = AotDetector.useGeneratedArtifacts() ? " at the time of ahead-of-time processing" : "";
         if (has(beans, CacheConfiguration.class)) {
             check.warn(
                     name -> name.isBelow("spring.cache")
@@ -80,10 +97,12 @@ final class SettingsCheck {
         } else if (!isOff(environment, "crdt4j.cache.enabled")) {
             check.warn(
                     name -> name.isBelow("crdt4j.cache"),
-                    "has no effect; it needs crdt4j.cache.enabled=true, and no CacheManager bean of the application");
+                    "has no effect; it needs crdt4j.cache.enabled=true" + when
+                            + ", and no CacheManager bean of the application");
         }
         if (!has(beans, Spaces.class) && !isOff(environment, "crdt4j.spaces.enabled")) {
-            check.warn(name -> name.isBelow("crdt4j.spaces"), "has no effect without crdt4j.spaces.enabled=true");
+            check.warn(
+                    name -> name.isBelow("crdt4j.spaces"), "has no effect without crdt4j.spaces.enabled=true" + when);
         }
         if (!beans.containsBeanDefinition("crdt4jCodec")) {
             check.warn(
@@ -94,7 +113,60 @@ final class SettingsCheck {
             check.warn(
                     name -> name.isBelow("crdt4j.storage"), "gives no storage to the application's own Replica bean");
         }
+        if (has(beans, GossipNode.class) && !beans.containsBeanDefinition(NodeStartup.NODE)) {
+            check.warn(
+                    name -> name.isBelow("crdt4j.node") && !name.is("crdt4j.node.enabled"),
+                    "does not apply to the application's own GossipNode bean; set it on the builder of that node");
+        }
+        if (has(beans, Spaces.class) && !has(beans, SpacesConfiguration.class)) {
+            check.warn(
+                    name -> OF_SPACES_BUILDER.stream()
+                            .map("crdt4j.spaces."::concat)
+                            .anyMatch(each -> name.is(each) || name.isBelow(each)),
+                    "does not apply to the application's own Spaces bean; set it on the builder of those spaces");
+        }
         return check.warnings;
+    }
+
+    /* Only a text can keep a variable. Spring refuses one in a number or a duration, and the node checks its secrets. */
+    private void checkVariables(ListableBeanFactory beans) {
+        checkVariables("crdt4j.", "name", "storage.directory", "spaces.endpoint.origins", "editors.origins");
+        if (beans.containsBeanDefinition(NodeStartup.NODE)) {
+            checkVariables("crdt4j.node.", "advertise", "seeds", "cluster", "shared-certificate");
+        }
+        if (has(beans, SpacesConfiguration.class)) {
+            checkVariables("crdt4j.spaces.", "schema", "take-over-expiry");
+        }
+        if (has(beans, CacheConfiguration.class)) {
+            checkVariables("crdt4j.cache.", "non-transactional");
+        }
+    }
+
+    private void checkVariables(String prefix, String... names) {
+        for (String name : names) {
+            String property = prefix + name;
+            for (String text : textsOf(property)) {
+                if (Placeholders.hasForeignVariable(text)) {
+                    warnings.add(
+                            "the property " + property + " has a variable such as $NAME or $(NAME), which is taken as"
+                                    + " text; write ${NAME}, and set that variable");
+                } else if (!property.equals(StorageDirectory.PROPERTY)) { // which has a warning of its own
+                    Placeholders.firstIn(text)
+                            .ifPresent(placeholder -> warnings.add("the property " + property + " has the placeholder "
+                                    + placeholder + ", which has no value and is taken as text; set that variable"));
+                }
+            }
+        }
+    }
+
+    private List<String> textsOf(String property) {
+        try {
+            return Binder.get(environment)
+                    .bind(property, Bindable.listOf(String.class))
+                    .orElseGet(List::of);
+        } catch (BindException noText) {
+            return List.of(); // a test may give the property a Path
+        }
     }
 
     private void checkTimesToLive(ListableBeanFactory beans) {

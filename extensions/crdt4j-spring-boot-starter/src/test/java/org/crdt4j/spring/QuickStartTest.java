@@ -109,7 +109,7 @@ final class QuickStartTest {
             replica.counter("visits").increment();
             Path main = Files.writeString(
                     directory.resolve("main.yaml"),
-                    "crdt4j: {storage.directory: '%s', node: {listen: '%s', seeds: ['%2$s']}}"
+                    "crdt4j: {storage.directory: '%s', node: {listen: '%s', seeds: ['%2$s'], secrets: '${SHOP_KEY}'}}"
                             .formatted(directory.resolve("data"), running.address()));
             String files = "spring.config.location=" + main.toUri() + "," + ofTests.toUri();
             try (ConfigurableApplicationContext one = Application.start(StarterTest.Nothing.class, files);

@@ -13,6 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.MemoryStore;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -272,6 +276,37 @@ final class SettingsTest {
             rates.put(new SimpleKey(1, Locale.UK), 1);
             rates.put(Locale.US, 1);
             log.assertCount(1, "shop:rates cannot be grouped by their java.util.Locale");
+        }
+    }
+
+    static class OwnBeans {
+
+        @Bean
+        GossipNode node(Replica replica) {
+            return GossipNode.builder(replica).start();
+        }
+
+        @Bean
+        Spaces spaces() {
+            return Spaces.builder("own").store(new MemoryStore()).open();
+        }
+    }
+
+    @Test
+    void propertiesOfReplacedBeansOrBelowSpring_getAWarning() {
+        try (Warnings log = new Warnings()) {
+            Application.start(
+                            OwnBeans.class,
+                            Warnings.ON,
+                            "crdt4j.node.join-only=true",
+                            "crdt4j.spaces.enabled=true",
+                            "crdt4j.spaces.keep-history=true",
+                            "spring.crdt4j.storage.directory=data")
+                    .close();
+            log.assertCount(1, "crdt4j.node.join-only does not apply");
+            log.assertCount(1, "crdt4j.spaces.keep-history does not apply");
+            log.assertCount(1, "spring.crdt4j.storage.directory has no effect");
+            log.assertTotal(3);
         }
     }
 

@@ -33,6 +33,14 @@ final class Warnings extends Handler implements AutoCloseable {
         assertEquals(expected, count(text), () -> text + " in " + lines);
     }
 
+    /** Counts all warnings but those about the system properties of the build, such as crdt4j.scale. */
+    void assertTotal(int expected) {
+        long ofBuild = System.getProperties().stringPropertyNames().stream()
+                .mapToLong(name -> count("the property " + name + " is unknown"))
+                .sum();
+        assertEquals(expected, lines.size() - ofBuild, lines::toString);
+    }
+
     @Override
     public void publish(LogRecord line) {
         lines.add(new SimpleFormatter().formatMessage(line));
