@@ -20,6 +20,7 @@ const refuse = reason => { refusal = reason; show() }
 provider.on('status', () => show(provider.wsconnected ? 'loading' : 'not connected'))
 provider.on('sync', isSynced => show(isSynced ? 'connected' : 'not connected'))
 provider.on('connection-close', event => { if (event?.code === 1009 || event?.code >= 4400) refuse(event.reason) })
+provider.on('connection-close', event => { if (event?.code >= 4400) provider.shouldConnect = false })
 provider.messageHandlers[messageAuth] = (encoder, decoder) =>
   readAuthMessage(decoder, ydoc, (doc, reason) => refuse(hasContent(decoder) ? readVarString(decoder) : reason))
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.testing.CapturedLog;
 import org.crdt4j.yjs.endpoint.YGrant;
 import org.crdt4j.yjs.endpoint.YLimits;
 import org.junit.jupiter.api.AfterEach;
@@ -123,8 +125,43 @@ final class YServerTest {
         js.run("one.provider.destroy(), two.type('2'), await two.saved()");
         assertEquals(0, server.editors().sessions("one"));
         assertEquals(List.of("1", "22", ""), List.of(stored("one"), stored("two"), stored("three")));
-        js.run("more = ['a', 'b', 'c'].map(name => hocuspocus(line, name, { token: 'of-ann' }))");
-        js.until("more[2].events.includes('more than 3 documents on one socket')");
+        try (CapturedLog log = new CapturedLog("org.crdt4j.yjs")) {
+            js.run("more = ['a', 'b', 'c', 'd'].map(name => hocuspocus(line, name, { token: 'of-ann' }))");
+            js.until("more.slice(2).every(each => each.events.includes('more than 3 documents on one socket'))");
+            assertEquals(
+                    1, log.with("more than 3 documents", "--max-per-socket").size(), log::toString);
+        }
+    }
+
+    @Test
+    void plainValue_mayHave64Levels_andThePageIsToldThatLimit() throws Exception {
+        js.run("nested = levels => levels ? { child: nested(levels - 1) } : 'leaf'");
+        js.run("ann = any('4', url, 'notes', { token: 'of-ann' }), await ann.saved()");
+        js.run("ann.doc.getMap('trees').set('a', nested(64)), await ann.saved()");
+        js.run("ann.doc.getMap('trees').set('b', nested(65))");
+        js.until("ann.events.some(event => event.includes('more than 64 levels'))");
+        js.run("bob = websocket('3.1', url, 'notes', { token: 'of-bob' }), await bob.saved()");
+        assertEquals("a", js.run("[...bob.doc.getMap('trees').keys()]"));
+        js.run("bob.doc.getMap('trees').set('b', nested(65))");
+        js.until("bob.events.includes(4400)");
+    }
+
+    @Test
+    void lineOfTheManual_stopsRefusedProviders_untilTheyConnectAgain() throws Exception {
+        String line = Files.readAllLines(Path.of("../../docs/extensions/yjs/README.md")).stream()
+                .filter(each -> each.startsWith("provider.on(") && each.contains("shouldConnect"))
+                .findFirst()
+                .orElseThrow();
+        js.run(
+                "closes = 0, tabs = [websocket('3.0', url, 'notes').provider, websocket14(url, 'notes', new Y14.Doc())], "
+                        + "tabs.forEach(provider => { provider.on('connection-close', () => closes++); " + line
+                        + " })");
+        js.until("closes >= 2");
+        js.run("unstopped = websocket('3.0', url, 'notes')");
+        js.until("unstopped.events.length > 3");
+        assertEquals("2", js.run("closes"));
+        js.run("tabs.forEach(provider => { provider.params = { token: 'of-ann' }; provider.connect() })");
+        js.until("tabs.every(provider => provider.synced)");
     }
 
     @Test

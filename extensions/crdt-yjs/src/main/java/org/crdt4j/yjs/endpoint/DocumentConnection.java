@@ -57,6 +57,7 @@ final class DocumentConnection implements YConnection {
     private final Hooks.Visit visit;
     private final AtomicReference<Question> latestQuestion = new AtomicReference<>(new Question(0, ""));
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final AtomicBoolean isTokenRequested = new AtomicBoolean();
 
     /* Only the queue writes these three. */
     private volatile @Nullable HeldRefusal held;
@@ -108,7 +109,9 @@ final class DocumentConnection implements YConnection {
         } else if (isClosed()) {
             editors.remove(this);
         } else {
-            closeOnFailure(() -> take(ask(question, mayGetAToken), true));
+            // A provider waits for the answer only if it has sent the token by itself.
+            boolean browserWaits = !isTokenRequested.getAndSet(false);
+            closeOnFailure(() -> take(ask(question, mayGetAToken), browserWaits));
         }
     }
 
@@ -212,6 +215,7 @@ final class DocumentConnection implements YConnection {
         Permission present = permission;
         if (present.isPast(present.noticeAt, now) && present != noticed && !isClosed()) {
             noticed = present;
+            isTokenRequested.set(true);
             channel.askForToken();
         }
     }

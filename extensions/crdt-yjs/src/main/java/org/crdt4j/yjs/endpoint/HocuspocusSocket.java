@@ -169,6 +169,7 @@ final class HocuspocusSocket {
         if (!address.isOpen()) {
             addresses.values().removeIf(each -> each.queue.isIdle() && !each.isOpen());
             if (addresses.values().stream().filter(Address::isOpen).count() >= limit) {
+                editors.rooms.logFullSocket();
                 return new Task(
                         address.queue,
                         false,

@@ -32,6 +32,7 @@ final class Rooms {
     private final Set<Room> open = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean hasLoggedLargeAwareness = new AtomicBoolean();
+    private final AtomicBoolean hasLoggedFullSocket = new AtomicBoolean();
 
     Rooms(Function<String, DocumentBackend> backends, YLimits limits, LongSupplier nanoTime) {
         this.backends = backends;
@@ -127,6 +128,18 @@ final class Rooms {
                     () -> "others do not see the cursor of a user in the document '" + name
                             + "', because its awareness does not fit into the awarenessBytes of YLimits, which are "
                             + limits.awarenessBytes() + ". Further such states are not logged");
+        }
+    }
+
+    /** Logs the first document that is refused because its socket has too many. Its name is not checked yet, so it is left out. */
+    void logFullSocket() {
+        if (!hasLoggedFullSocket.getAndSet(true)) {
+            YSession.LOGGER.log(
+                    Level.WARNING,
+                    () -> "a document is refused and its edits are not stored, because a page has opened more than "
+                            + limits.documentsPerSocket()
+                            + " documents on one socket. Raise the documentsPerSocket of YLimits"
+                            + " (--max-per-socket). Further such refusals are not logged");
         }
     }
 

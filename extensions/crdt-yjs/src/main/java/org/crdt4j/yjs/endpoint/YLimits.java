@@ -13,6 +13,9 @@ import org.crdt4j.yjs.YDocument;
  * granted access, but always 1 MiB; a larger one closes the connection with code 1009. Code 4413 answers a state vector above both an
  * eighth of {@code documentBytes} and 1 MiB, more than 4 MiB of updates that wait for missing ones, more than 20,000 clients in an update,
  * and more than about 10,000 concurrent insertions at one position.
+ *
+ * <p>A plain value, such as JSON in a {@code Y.Map}, may have 64 levels of objects and arrays. Code 4400 answers an update with a deeper
+ * one. Nested shared types do not count towards these levels.
  */
 public final class YLimits {
 
@@ -100,7 +103,7 @@ public final class YLimits {
         return new YLimits(documentBytes, messageBytes, positive(bytes), documentsPerSocket, heapBytes);
     }
 
-    /** Sets how many documents a Hocuspocus provider may open on one socket. */
+    /** Sets how many documents a Hocuspocus provider may open on one socket. Further ones are refused, which is logged once. */
     public YLimits withDocumentsPerSocket(int count) {
         return new YLimits(documentBytes, messageBytes, awarenessBytes, positive(count), heapBytes);
     }

@@ -462,6 +462,24 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
+    void requestedToken_getsNoAnswer_butOneThatThePageSendsByItselfDoes() {
+        YEditors editors = start(YEditors.builder(first.spaces())
+                .access(request -> YGrant.write("ann").validFor(Duration.ofMinutes(5))));
+        Page ann = open(editors, "ann");
+        for (int renewal = 0; renewal < 3; renewal++) {
+            now.addAndGet(Duration.ofSeconds(280).toNanos());
+            editors.tick();
+            if (renewal == 1) {
+                editors.accessChanged(); // the grant is replaced while the request is on its way
+            }
+            assertEquals(List.of("read-write"), ann.read().events);
+            assertEquals(0, ann.closeCode);
+        }
+        ann.sendToken();
+        assertEquals(List.of("read-write", "read-write"), ann.read().events);
+    }
+
+    @Test
     void grantThatHasEnded_acceptsNoEdit_althoughTheTimerIsLate() {
         YEditors editors = start(YEditors.builder(first.spaces())
                 .access(request -> YGrant.write("ann").validFor(Duration.ofMinutes(5))));
