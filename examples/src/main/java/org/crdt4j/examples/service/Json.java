@@ -11,10 +11,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.RecordComponent;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Events and letters as JSON. An event has the components of its record, and its name in lower case as {@code type}. */
 final class Json {
@@ -23,6 +27,12 @@ final class Json {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
+
+    /* The name of a zone may follow the offset, as in "+01:00[Europe/Paris]" of Java and "+0100 CET" of Go. */
+    private static final Pattern TIME = Pattern.compile(
+            "(?<date>[-+]?\\d{4,10}-\\d\\d-\\d\\d)[T ](?<minute>\\d\\d:\\d\\d)(?<second>:\\d\\d([.,]\\d{0,9})?)?"
+                    + " ?(Z|UTC|GMT|(?<offset>[-+][\\d:]{2,8})( [A-Z]{3,5})?)(\\[[-+:/\\w]+])?",
+            Pattern.CASE_INSENSITIVE);
 
     private Json() {}
 
@@ -90,11 +100,21 @@ final class Json {
         return json.hasNonNull("parent") ? Optional.of(text(json, "parent")) : Optional.empty();
     }
 
+    /* A time without an offset, or a number without a unit, could mean several moments. */
     private static Instant time(JsonNode json) {
+        String expected = "time must be like 2026-03-02T09:00:00Z or 2026-03-02 10:00:00+01, with Z or an offset";
+        Matcher parts = TIME.matcher(
+                json.path("time").isNumber() ? "" : text(json, "time").strip());
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(expected);
+        }
         try {
-            return Instant.parse(text(json, "time"));
+            String second =
+                    Objects.requireNonNullElse(parts.group("second"), ":00").replace(',', '.');
+            ZoneOffset offset = ZoneOffset.of(Objects.requireNonNullElse(parts.group("offset"), "Z"));
+            return Instant.parse(parts.group("date") + "T" + parts.group("minute") + second + offset);
         } catch (DateTimeException invalid) {
-            throw new IllegalArgumentException("time must be like 2026-03-02T09:00:00Z", invalid);
+            throw new IllegalArgumentException(expected, invalid);
         }
     }
 
