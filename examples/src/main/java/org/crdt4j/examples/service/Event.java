@@ -21,7 +21,7 @@ public sealed interface Event {
     record Delivery(String article, String id, int units, Instant time) implements Event {}
 
     /**
-     * A customer has ordered. To change an order, cancel it and place one with a new ID.
+     * A customer has ordered. To change an order, cancel it and place one with a new ID and a new charge.
      *
      * @param lines the units by article
      */

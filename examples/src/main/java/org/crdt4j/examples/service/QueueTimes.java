@@ -43,9 +43,14 @@ final class QueueTimes {
      *
      * @param catchUp fetches the changes of all other nodes, and returns whether that has succeeded
      */
-    synchronized Instant complete(BooleanSupplier catchUp) {
-        Instant own = consumed();
-        if (!own.equals(publishedBy(name))) {
+    Instant complete(BooleanSupplier catchUp) {
+        return complete(consumed(), catchUp);
+    }
+
+    /** Does the same, but gives all nodes a time for the queue of this node that may be before {@link #consumed}. */
+    synchronized Instant complete(Instant own, BooleanSupplier catchUp) {
+        // A limit takes no time back, since a node may have settled by it.
+        if (own.isAfter(publishedBy(name)) || consumed().isBefore(publishedBy(name))) {
             published.put(name, own);
         }
         // The times are read first, since the time of a peer can arrive ahead of its events.

@@ -27,7 +27,7 @@ public final class Main {
     private static final String USAGE = """
             usage: Main run URL           runs an instance, and prints the letters
                    Main create URL SHOP   creates a shop
-                   Main delete URL SHOP   deletes a shop with its orders and its stock
+                   Main delete URL SHOP   deletes a shop with its stock, and prints the open orders that it drops
             The URL is like jdbc:postgresql://localhost/shops?user=shop.""";
 
     private interface Step {
@@ -67,7 +67,7 @@ public final class Main {
                     Shops shops = new Shops(spaces, pool, Checkout.Times.USUAL, MARGIN, InstantSource.system())) {
                 switch (arguments[0]) {
                     case "create" -> shops.create(arguments[2]);
-                    case "delete" -> shops.delete(arguments[2]);
+                    case "delete" -> shops.delete(arguments[2], System.out::println);
                     default -> run(shops, closed);
                 }
             }

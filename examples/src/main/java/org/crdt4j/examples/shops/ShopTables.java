@@ -33,6 +33,14 @@ final class ShopTables {
             union select shop from shops join inbox on queue = shop where refused is null
             union (select shop from shops where complete < ? order by complete limit 10)""";
 
+    private static final String OWED = """
+            with letters as (
+              select kind, letter::json ->> 'order' as id, letter::json ->> 'charge' as charge from outbox where shop = ?)
+            select id from (
+              select id, charge from letters where kind = 'RECEIPT'
+              except select id, charge from letters where kind in ('REFUND', 'CHARGEBACK')) as kept
+            except select id from letters where kind = 'PARCEL'""";
+
     private final DataSource pool;
 
     /** Work on a shop that no other instance visits or deletes meanwhile. */
@@ -85,6 +93,13 @@ final class ShopTables {
                     WITH_WORK,
                     complete.toEpochMilli(),
                     complete.minus(Duration.ofDays(1)).toEpochMilli());
+        }
+    }
+
+    /** Returns the orders of a shop that have a receipt in the outbox, but neither a parcel nor their money back. */
+    List<String> owedOrders(String shop) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            return execute(connection, OWED, shop);
         }
     }
 

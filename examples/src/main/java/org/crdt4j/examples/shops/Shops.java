@@ -11,16 +11,21 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.events.Arrival;
 import org.crdt4j.examples.service.Checkout;
 import org.crdt4j.examples.service.Database;
 import org.crdt4j.examples.service.Inbox;
+import org.crdt4j.examples.service.InboxOutages;
 import org.crdt4j.examples.service.SqlInbox;
 import org.crdt4j.examples.service.SqlOutbox;
 import org.crdt4j.jdbc.SpaceFollower;
@@ -46,6 +51,16 @@ public final class Shops implements AutoCloseable {
     private final SqlOutbox outbox;
     private final ShopTables tables;
     private final SpaceFollower follower;
+    private final InboxOutages outages;
+    private volatile Round lastRound = new Round(Instant.EPOCH, Set.of());
+
+    /** What a round has found. The queues of all other shops were empty, which the table of the shops does not record. */
+    private record Round(Instant complete, Set<String> withWork) {
+
+        Instant completeOf(String shop, Instant recorded) {
+            return withWork.contains(shop) || recorded.isAfter(complete) ? recorded : complete;
+        }
+    }
 
     /**
      * Creates the tables if they are missing, and starts the follower. Give all instances the same times and margin.
@@ -63,6 +78,7 @@ public final class Shops implements AutoCloseable {
         this.times = times;
         this.margin = margin;
         this.clock = clock;
+        outages = new InboxOutages(margin.plus(times.lateness().late()), times.timeout(), clock);
         database = new Database(pool);
         outbox = new SqlOutbox(database, clock);
         outbox.find(""); // the first use creates the inbox too, which each round reads
@@ -83,10 +99,32 @@ public final class Shops implements AutoCloseable {
         tables.add(shop, clock.instant().minus(margin));
     }
 
-    /** Deletes a shop with its stock and its orders, even paid ones that are not shipped yet. Repeat the call if it fails. */
+    /** Deletes a shop as {@link #delete(String, Consumer)} does, and logs a warning for each open order. */
     public void delete(String shop) throws SQLException {
+        delete(shop, line -> LOGGER.log(Level.WARNING, line));
+    }
+
+    /**
+     * Deletes a shop with its stock and its orders, even paid ones that are not shipped yet. Repeat the call if it fails.
+     *
+     * @param dropped gets a line of text for each open order, before the orders are deleted
+     */
+    public void delete(String shop, Consumer<String> dropped) throws SQLException {
         Space space = space(shop);
         tables.remove(shop);
+        space.refresh();
+        Checkout checkout = checkout(shop);
+        Set<String> owed = Set.copyOf(tables.owedOrders(shop)); // an order can be decided and still lack its letter
+        Set<String> open = new TreeSet<>(checkout.openOrders());
+        open.addAll(owed);
+        for (String id : open) {
+            String payment = owed.contains(id) || checkout.isCharged(id) ? "paid" : "unpaid";
+            String lines = checkout.orders()
+                    .get(id)
+                    .map(order -> " " + new TreeMap<>(order.value()))
+                    .orElse("");
+            dropped.accept("the shop " + shop + " drops the " + payment + " order " + id + lines);
+        }
         space.delete();
     }
 
@@ -115,7 +153,8 @@ public final class Shops implements AutoCloseable {
      * @return how many shops had work
      */
     public int round() throws SQLException, InterruptedException {
-        List<String> shops = tables.withWork(clock.instant().minus(margin));
+        Round before = lastRound;
+        List<String> shops = findWork();
         Collections.shuffle(shops); // so that the instances seldom want the same lock
         for (String shop : shops) {
             if (Thread.interrupted()) {
@@ -124,7 +163,7 @@ public final class Shops implements AutoCloseable {
             try {
                 // A time is committed before the upkeep settles by it, so that no event is booked before it after a
                 // crash.
-                tables.ifFree(shop, complete -> consume(shop, complete));
+                tables.ifFree(shop, complete -> consume(shop, before.completeOf(shop, complete)));
                 tables.ifFree(shop, complete -> upkeep(shop, complete));
             } catch (SQLException | IOException | RuntimeException failure) {
                 LOGGER.log(
@@ -134,6 +173,19 @@ public final class Shops implements AutoCloseable {
             }
         }
         return shops.size();
+    }
+
+    private List<String> findWork() throws SQLException {
+        Instant asked = clock.instant();
+        try {
+            List<String> shops = tables.withWork(asked.minus(margin));
+            outages.answered();
+            lastRound = new Round(asked.minus(margin), Set.copyOf(shops));
+            return shops;
+        } catch (SQLException failure) {
+            outages.failed(asked);
+            throw failure;
+        }
     }
 
     /* The time advances only when the queue is empty, so the events of a backlog count as if they had been punctual. */
@@ -181,7 +233,8 @@ public final class Shops implements AutoCloseable {
         Space space = space(shop);
         space.refresh();
         if (!space.names("", "", 1).isEmpty()) { // an upkeep would create a deleted space again
-            checkout(shop, () -> complete).upkeep(complete);
+            Checkout checkout = checkout(shop, () -> complete);
+            checkout.upkeep(outages.limit(complete, checkout));
             await(space.confirm(() -> {})); // the next visit may be at another instance
         }
         return complete;

@@ -134,6 +134,19 @@ final class CheckoutTest {
     }
 
     @Test
+    void aLateOrder_getsItsWholeTimeout_andARepetitionDoesNotExtendIt() throws SQLException {
+        expectAfter(ofHours(5));
+        send(order("paid", 1, START), order("unpaid", 2, START));
+        expectAfter(ofMinutes(30));
+        assertEquals(Optional.of(now.plus(ofMinutes(1))), checkout.nextUpkeep());
+        buy(order("paid", 1, START));
+        send(order("unpaid", 2, START));
+        expectAfter(ofMinutes(1), "RECEIPT paid c", "PARCEL paid {tea=1}");
+        expectAfter(ofMinutes(1), "CANCELLATION unpaid timeout");
+        assertEquals(2, checkout.available("tea"));
+    }
+
+    @Test
     void withoutTheOutbox_allEventsAreTaken() throws SQLException {
         outbox.isDown = true;
         send(new Event.Chargeback("x", "c", now), giveBack("x", "1", 1));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.service;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,9 @@ final class Ledger {
 
         /** Whether the order, a charge and the approval have reached their queues in time. */
         boolean isPunctual;
+
+        /** The earliest time at which a node that took the order had last found its queue empty. */
+        Instant queuedAfter = Instant.MAX;
 
         Purchase(Event.Order order) {
             this.order = order;

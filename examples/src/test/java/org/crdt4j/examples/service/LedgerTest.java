@@ -108,6 +108,7 @@ final class LedgerTest {
                 new Fault("Checkout", " || arrival == Arrival.REPEATED", "", false, "times out"),
                 new Fault("Checkout", " && !isReady(order)", "", false, "times out"),
                 new Fault("Checkout", "deadline.isBefore(settled) && ", "", true, "times out"),
+                new Fault("Checkout", "Stock.Order::time", "line -> order.time()", false, "whole timeout"),
                 new Fault("Checkout", "else if (pays)", "else if (false)", false, noRefund),
                 new Fault("Checkout", "key, units, task.time()", "key, 0, task.time()", false, wrongStock),
                 new Fault("Checkout", "-line.units()", "0", true, wrongStock),

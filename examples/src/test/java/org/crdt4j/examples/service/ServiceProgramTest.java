@@ -56,11 +56,22 @@ final class ServiceProgramTest {
                 node.inputReader(StandardCharsets.UTF_8).lines().limit(2).toList());
         node.destroy();
         assertTrue(node.waitFor(2, TimeUnit.MINUTES));
+        assertEquals(1, start("run", "directory=empty").waitFor());
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"lateness=1s", "late", "late=5", "keep=1m", "pause=0s", "port=x", "copies=1", "nodes=eu,us"})
+            strings = {
+                "lateness=1s",
+                "late",
+                "late=5",
+                "keep=1m",
+                "pause=0s",
+                "port=x",
+                "anew=yes",
+                "copies=1",
+                "nodes=eu,us"
+            })
     void aWrongSetting_isRefusedByItsName(String setting) {
         Exception refusal =
                 assertThrows(IllegalArgumentException.class, () -> new Arguments(List.of(setting)).settings(""));

@@ -115,6 +115,10 @@ final class ShopSimulation {
     void receive(Letter letter) {
         letters.put(letter.key(), letter);
         ledger.receive(letter);
+        if (letter.reason().equals("timeout")) {
+            Instant queued = ledger.purchases.get(letter.order()).queuedAfter;
+            ledger.check(queued.isBefore(now.minusSeconds(TIMEOUT)), "an order lacks its whole timeout", letter);
+        }
         if (letter.kind() != Letter.Kind.PARCEL) {
             return;
         }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +108,10 @@ final class SimulatedNode implements Storage, Outbox, InstantSource {
                 return;
             }
             Event event = queue.getFirst();
+            if (event instanceof Event.Order order) {
+                Ledger.Purchase purchase = world.ledger.purchases.get(order.id());
+                purchase.queuedAfter = Collections.min(List.of(purchase.queuedAfter, queues.consumed()));
+            }
             Arrival arrival = checkout.accept(event);
             world.ledger.check(arrival == Arrival.NEW || arrival == Arrival.REPEATED, "an event is refused", event);
             if (isAlive) {

@@ -5,9 +5,11 @@ import static org.crdt4j.examples.servicedemo.Fixtures.awaitEmpty;
 import static org.crdt4j.examples.servicedemo.Fixtures.awaitEqual;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -26,17 +28,25 @@ import org.crdt4j.examples.service.Letter;
 import org.crdt4j.examples.service.Service;
 import org.crdt4j.examples.service.Settings;
 import org.crdt4j.examples.service.SqlOutbox;
+import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.testing.Await;
+import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The consumer, the timer and the stop of real nodes. */
 @Tag("slow")
 @Timeout(300)
 final class ServiceTest {
+
+    private static final Letter RECEIPT = new Letter("receipt/o", Letter.Kind.RECEIPT, "o", "c", Map.of(), "");
 
     @TempDir
     Path directory;
@@ -191,6 +201,109 @@ final class ServiceTest {
                 awaitEmpty(queue);
                 assertEquals(4, east.shop().checkout().available("tea"));
             }
+        }
+    }
+
+    @Test
+    void ordersThatReachARepairedInboxBeforeItsConsumer_getTheirWholeTimeout() throws Exception {
+        AtomicBoolean isDown = new AtomicBoolean(true);
+        AtomicInteger failures = new AtomicInteger();
+        try (Service service = start(wait -> {
+            if (isDown.get()) {
+                failures.incrementAndGet();
+                throw new IOException("the database is down");
+            }
+            return queue.poll(wait);
+        })) {
+            Await.until("the outage", () -> failures.get() > 0);
+            queue.add(new Event.Delivery("tea", "d", 2, now));
+            order("paid");
+            order("unpaid");
+            clock.advance(5 * 3_600);
+            isDown.set(false);
+            Await.until(
+                    "an empty queue",
+                    () -> service.node().replica().map("queues").get("only").isPresent());
+            clock.advance(Fixtures.TIMES.checkout().timeout().toSeconds() - 1);
+            queue.add(new Event.Charge("paid", "c", now));
+            awaitEqual(1L, () -> count(Letter.Kind.RECEIPT), "receipts");
+            assertEquals(0, count(Letter.Kind.CANCELLATION));
+            clock.advance(1);
+            awaitEqual(1L, () -> count(Letter.Kind.PARCEL), "parcels");
+            awaitEqual(1L, () -> count(Letter.Kind.CANCELLATION), "cancellations");
+            assertEquals(0, count(Letter.Kind.REFUND));
+        }
+    }
+
+    @Test
+    void anEmptyDirectoryOnAUsedOutbox_isRefusedEachTime_untilTheNodeStartsAnew() throws Exception {
+        outbox.add(RECEIPT);
+        queue.add(new Event.Delivery("tea", "counted", 4, now));
+        order("o");
+        queue.add(new Event.Charge("o", "c", now));
+        clock.advance(3_600);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            String reason = assertThrows(IllegalStateException.class, () -> start(queue))
+                    .getMessage();
+            assertTrue(reason.contains(directory.resolve("only").toString()) && reason.contains("anew=true"), reason);
+        }
+        Settings.Network network = Settings.Network.local(0, List.of());
+        Settings anew =
+                new Settings("only", List.of("only"), directory.resolve("only"), network, 0, Fixtures.TIMES, true);
+        try (Service service = new Service(anew, queue, outbox, clock)) {
+            awaitEqual(1L, () -> count(Letter.Kind.PARCEL), "parcels");
+            assertEquals(3, service.shop().checkout().available("tea"));
+        }
+        try (CapturedLog log = new CapturedLog(Service.class.getPackageName())) {
+            start(queue).close();
+            new Service(anew, queue, outbox, clock).close();
+            assertEquals(1, log.with("remove anew=true").size());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEmptyNodeThatStartsBeforeItsDatabase_isCheckedWhenThatAnswers(boolean isUsed) throws Exception {
+        Path prepared = Files.createDirectory(directory.resolve("prepared"));
+        try (Database earlier = new Database("jdbc:sqlite:" + prepared.resolve("outbox.db"))) {
+            new SqlOutbox(earlier, clock).of(isUsed ? "" : "another shop").add(RECEIPT);
+        }
+        database = new Database("jdbc:sqlite:" + directory.resolve("later/outbox.db"));
+        outbox = new SqlOutbox(database, clock);
+        queue.add(new Event.Delivery("tea", "d", 4, now));
+        try (CapturedLog log = new CapturedLog(Service.class.getPackageName());
+                Service service = start(queue)) {
+            Files.move(prepared, directory.resolve("later"));
+            if (isUsed) {
+                assertTrue(log.await("the outbox has letters"));
+                assertThrows(IllegalStateException.class, service::throwIfRefused);
+            } else {
+                awaitEmpty(queue);
+            }
+            assertEquals(1, log.with("takes no events").size());
+        }
+        if (isUsed) {
+            assertThrows(IllegalStateException.class, () -> start(queue));
+            assertFalse(queue.awaitEmpty(Duration.ZERO));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEmptyNodeOfTwo_warnsOnlyIfItsPeerIsEmptyToo(boolean peerHasData) throws Exception {
+        outbox.add(RECEIPT);
+        try (CapturedLog log = new CapturedLog(Service.class.getPackageName());
+                Replica west = Replica.builder("west").time(clock).open();
+                GossipNode peer = GossipNode.builder(west)
+                        .cluster("shop")
+                        .listen("127.0.0.1", 0)
+                        .start()) {
+            if (peerHasData) {
+                west.map("queues").put("west", now);
+            }
+            start("east", TwoNodes.NAMES, List.of(peer.address().toString()), queue)
+                    .close();
+            assertEquals(peerHasData ? 0 : 1, log.with("the outbox has letters").size(), log::toString);
         }
     }
 

@@ -18,6 +18,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program of docs/extensions/spaces/shops.md. */
 @Tag("slow")
@@ -206,6 +209,65 @@ final class ShopsTest {
         work();
         assertEquals(List.of(), instance.spaces().list("", "", 10));
         assertTrue(shops.inbox("ann").poll(Duration.ZERO).isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lateOrderOfAnIdleShop_getsItsWholeTimeout(boolean inboxFails) throws Exception {
+        Instant placed = now;
+        shops.create("ann");
+        shops.inbox("ann").add(new Event.Delivery("tea", "d", 5, placed));
+        work();
+        if (inboxFails) {
+            PostgresCluster.execute(url, "alter table inbox rename to away");
+            assertThrows(SQLException.class, shops::round);
+            pass(ofHours(5));
+            PostgresCluster.execute(url, "alter table away rename to inbox");
+        } else {
+            pass(ofHours(5));
+            assertEquals(0, shops.round());
+        }
+        for (String id : List.of("paid", "unpaid")) {
+            shops.inbox("ann").add(new Event.Order(id, Map.of("tea", 1), placed));
+            shops.inbox("ann").add(new Event.Approval(id, placed));
+        }
+        assertEquals(1, shops.round());
+        pass(Instance.TIMES.timeout().minusSeconds(1));
+        shops.inbox("ann").add(new Event.Charge("paid", "c", placed));
+        assertEquals(1, shops.round());
+        assertEquals(3, shops.checkout("ann").available("tea"));
+        pass(ofHours(1));
+        work();
+        assertEquals(List.of("paid PARCEL {tea=1}", "paid RECEIPT {}", "unpaid CANCELLATION {}"), mailbox.of("ann"));
+    }
+
+    @Test
+    void deletion_namesTheOpenOrders_andNoFinishedOnes() throws Exception {
+        CentralBooks books = createWithASale("ann");
+        shops.inbox("ann").add(new Event.Order("refunded", Map.of("cup", 1), now));
+        shops.inbox("ann").add(new Event.Charge("refunded", "c", now));
+        pass(ofHours(2));
+        work();
+        PostgresCluster.execute(url, "alter table outbox add check (kind <> 'PARCEL') not valid");
+        String withoutItsParcel = books.sell(Map.of("tea", 1), now);
+        send("ann", books);
+        pass(ofHours(2));
+        String waiting = books.sell(Map.of("tea", 2), now);
+        send("ann", books);
+        shops.inbox("ann").add(new Event.Order("ahead", Map.of("cup", 3), now.plusSeconds(1)));
+        shops.inbox("ann").add(new Event.Charge("unknown", "c", now));
+        assertEquals(1, shops.round());
+        List<String> dropped = new ArrayList<>();
+        shops.delete("ann", dropped::add);
+        shops.delete("never created", dropped::add);
+        assertEquals(
+                List.of(
+                        "the shop ann drops the unpaid order ahead {cup=3}",
+                        "the shop ann drops the paid order " + withoutItsParcel + " {tea=1}",
+                        "the shop ann drops the paid order " + waiting + " {tea=2}",
+                        "the shop ann drops the paid order unknown"),
+                dropped);
+        assertEquals(List.of(), instance.spaces().list("", "", 10));
     }
 
     @Test
